@@ -138,6 +138,7 @@ function assessed(
     probeProblems: [],
     hasPeerWon: false,
     countdownFor: () => null,
+    allowsRetry: () => true,
     attemptFor: () => null,
     absenceOf: () => null,
     canPowerOn: () => false,

@@ -101,6 +101,7 @@ export {
   replicatedDisks,
 } from './model/replicated-disks.ts';
 export { unsafeRequirements, weakRequirementOf, withHonoredRequirements } from './model/requirements.ts';
+export { allowsRetry } from './model/retry-defaults.ts';
 export * from './model/ring-timing.ts';
 export type { ServiceDefinition } from './model/service-layout.ts';
 export { isSupporting, serviceLayout, topLevelOf } from './model/service-layout.ts';

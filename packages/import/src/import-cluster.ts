@@ -5,6 +5,7 @@
 
 import type { Path } from '@nyx/config';
 import {
+  allowsRetry,
   type ClusterConfiguration,
   type ConfigurationError,
   type DocumentComment,
@@ -56,6 +57,8 @@ export interface ImportedCluster {
   readonly secrets: ReadonlyMap<string, string>;
   readonly account: Account;
   readonly risks: readonly Risk[];
+  /** The primitives that Nyx tries again after failures on every node, which Pacemaker does not. */
+  readonly retried: readonly string[];
   /** The time zone of the imported rules, or `null` if none depends on one. */
   readonly timeZone: PacemakerTimeZone | null;
   /** The input of `compareFailures`, or `null` if the generated configuration is invalid. */
@@ -107,6 +110,7 @@ export function importCluster(input: ImportInput): ImportedCluster {
     secrets: converted.secrets,
     account,
     risks: risksOf(converted.configuration, conf, input.host),
+    retried: placedPrimitives(zoned).flatMap((each) => (allowsRetry(zoned, each) ? each.primitive.id : [])),
     timeZone,
     compared: imported ? { cib, nodes: model.nodes, imported, nameOf, nodeNameOf } : null,
   };

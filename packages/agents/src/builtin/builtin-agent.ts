@@ -36,6 +36,8 @@ export interface BuiltinCall {
   readonly action: string;
   /** `OCF_CHECK_LEVEL` of a monitor. */
   readonly checkLevel?: number | undefined;
+  /** Whether a start belongs to a retry of a service that has failed on every node. */
+  readonly isRetry?: boolean;
   /** The name of the resource instance. */
   readonly resource: string;
   readonly nodeName: string;

@@ -66,6 +66,24 @@ test('a probe on a fresh node returns 7, start posts once and is idempotent, and
   expect(await run('monitor')).toMatchObject({ exitCode: 7 });
 });
 
+test('a retry posts only until a message has been delivered, and an ordinary start posts again', async () => {
+  const attempt = async (webhook: string): Promise<number> => {
+    const { exitCode } = await executor.execute({
+      ...bed.request('x', 'start', { resource: 'res_mattermost', meta: { 'retry-attempt': 'true' } }),
+      agent: 'ocf:nyx:Mattermost',
+      parameters: { webhook, undelivered: 'fail' },
+    });
+    await run('stop');
+    return exitCode;
+  };
+  expect([await attempt('http://127.0.0.1:9/'), await attempt(receiver.url), await attempt(receiver.url)]).toEqual([
+    1, 0, 0,
+  ]);
+  expect(receiver.posts).toHaveLength(1);
+  await run('start');
+  expect(receiver.posts).toHaveLength(2);
+});
+
 test('takes the message, channel and user name from the parameters', async () => {
   await run('start', { message: '{resource} on {node}', channel: 'ops', username: 'cluster' });
   expect(receiver.posts).toEqual([{ text: 'res_mattermost on nyx-primary', channel: 'ops', username: 'cluster' }]);

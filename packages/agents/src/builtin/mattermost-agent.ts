@@ -4,6 +4,8 @@
  * It is meant to be the last member of a group. The resource is running while a marker file exists in the state
  * directory, which a reboot clears. If the message cannot be delivered, the start still succeeds and reports this in
  * its exit reason, unless the parameter `undelivered` is `fail`.
+ *
+ * A retry does not repeat a message that this node has delivered, because each attempt would read as good news.
  */
 
 import { rm, stat } from 'node:fs/promises';
@@ -68,9 +70,12 @@ const METADATA: AgentMetadata = {
 
 const markerPath = (call: BuiltinCall): string => join(call.stateDirectory, `mattermost-${call.resource}`);
 
-async function isStarted(call: BuiltinCall): Promise<boolean> {
+/** This file exists if the last message was delivered. It outlasts a stop. */
+const receiptPath = (call: BuiltinCall): string => join(call.stateDirectory, `mattermost.delivered-${call.resource}`);
+
+async function exists(path: string): Promise<boolean> {
   try {
-    await stat(markerPath(call));
+    await stat(path);
     return true;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return false;
@@ -94,17 +99,26 @@ function startPost({ parameters, nodeName, resource }: BuiltinCall): MattermostP
   return { text, username, ...(channel === undefined ? {} : { channel }) };
 }
 
+/** Returns why the message was not delivered, or an empty text if it was. */
+async function post(call: BuiltinCall): Promise<string> {
+  await rm(receiptPath(call), { force: true });
+  const timeoutMs = Math.max(1, Math.min(DELIVERY_MAX_MS, call.timeoutMs - RESERVE_MS));
+  const delivery = await postJson(call.parameters.webhook ?? '', startPost(call), timeoutMs, call.signal);
+  call.signal.throwIfAborted();
+  if (!delivery.delivered) return `the message was not delivered: ${delivery.reason}`;
+  await replaceFile(receiptPath(call), '', { isDurable: false });
+  return '';
+}
+
 async function start(call: BuiltinCall): Promise<BuiltinAnswer> {
   const flaw = validate(call);
   if (flaw.exitCode !== OCF_EXIT.success) return flaw;
-  if (await isStarted(call)) return SUCCESS;
-  const { webhook = '', undelivered } = call.parameters;
-  const timeoutMs = Math.max(1, Math.min(DELIVERY_MAX_MS, call.timeoutMs - RESERVE_MS));
-  const delivery = await postJson(webhook, startPost(call), timeoutMs, call.signal);
-  const exitReason = delivery.delivered ? '' : `the message was not delivered: ${delivery.reason}`;
-  call.signal.throwIfAborted();
-  if (!delivery.delivered && undelivered === 'fail') return { exitCode: OCF_EXIT.genericError, exitReason };
+  if (await exists(markerPath(call))) return SUCCESS;
   await ensureOwnDirectory(call.stateDirectory);
+  const isRepeated = call.isRetry && (await exists(receiptPath(call)));
+  const exitReason = isRepeated ? '' : await post(call);
+  if (exitReason !== '' && call.parameters.undelivered === 'fail')
+    return { exitCode: OCF_EXIT.genericError, exitReason };
   await replaceFile(markerPath(call), `${exitReason}\n`, { isDurable: false });
   return { exitCode: OCF_EXIT.success, exitReason };
 }
@@ -119,7 +133,7 @@ export const mattermostAgent: DescribedAgent = {
         await rm(markerPath(call), { force: true });
         return SUCCESS;
       case 'monitor':
-        return (await isStarted(call)) ? SUCCESS : { exitCode: OCF_EXIT.notRunning, exitReason: '' };
+        return (await exists(markerPath(call))) ? SUCCESS : { exitCode: OCF_EXIT.notRunning, exitReason: '' };
       case 'validate-all':
         return validate(call);
       case 'meta-data':

@@ -58,6 +58,7 @@ export function builtinClass(
     const call = {
       action: request.action,
       checkLevel: request.checkLevel,
+      isRetry: request.meta?.['retry-attempt'] === 'true',
       resource: ocfInstanceName(request),
       nodeName: request.node.name,
       parameters: request.parameters,

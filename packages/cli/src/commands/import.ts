@@ -86,11 +86,15 @@ async function convert(named: string | undefined, options: GivenOptions, beside:
   const host = named === undefined ? await readHostFindings() : undefined;
   const [nowMs, acceptsDataLoss] = [Date.now(), options.has('accept-data-loss')];
   const imported = importCluster({ ...source, addresses, host, acceptsDataLoss, beside, nowMs, timeZone: zone });
-  const { isComplete, account, risks, validationErrors, timeZone, compared } = imported;
+  const { isComplete, account, risks, retried, validationErrors, timeZone, compared } = imported;
   const simulate = crmSimulate({ nowMs, utcOffsetMs: utcOffsetMs(nowMs, zone.name) });
   const failures = compared && (await compareFailures(compared, simulate));
   const errors = validationErrors.map(({ line, message, remedy }) => ({ line, message, remedy }));
-  return { imported, failures, result: { complete: isComplete, ...account, risks, errors, timeZone, failures } };
+  return {
+    imported,
+    failures,
+    result: { complete: isComplete, ...account, risks, retried, errors, timeZone, failures },
+  };
 }
 
 async function importToFiles(

@@ -1,11 +1,12 @@
 /** Formats the report of a Pacemaker import, with the risks and blockers first. */
+import { listedInFull } from '@nyx/foundation';
 import type { FailureComparison, Finding, ImportedCluster, Risk } from '@nyx/import';
 import type { Styles } from '../terminal.ts';
 
 const LINES_SHOWN = 12;
 
 export function importLines(
-  { isComplete, account, risks, validationErrors, lacksCorosync, secrets, timeZone }: ImportedCluster,
+  { isComplete, account, risks, retried, validationErrors, lacksCorosync, secrets, timeZone }: ImportedCluster,
   failures: FailureComparison | null,
   directory: string | null,
   styles: Styles,
@@ -29,6 +30,7 @@ export function importLines(
     `${verdict} ${taken} of ${all} elements, attributes and keys were imported unchanged${below.length === 0 ? '' : `. Findings about the others: ${below.join(', ')}`}.`,
     ...riskLines(risks, styles),
     ...findingLines('Blocking', account.findings, 'blocking', styles),
+    ...retryLines(retried, styles),
     ...(lacksCorosync
       ? [
           '',
@@ -45,6 +47,15 @@ export function importLines(
     ...(directory === null ? [] : fileLines(directory, secrets.size, blocking > 0, styles)),
   ];
 }
+
+const retryLines = (retried: readonly string[], { bold }: Styles): readonly string[] =>
+  retried.length === 0
+    ? []
+    : [
+        '',
+        bold('Retries'),
+        `  Unlike Pacemaker, Nyx keeps trying to start these resources after they have failed on every node: ${listedInFull(retried)}. Set "retry: false" where repeated starts can harm data.`,
+      ];
 
 export const riskLines = (risks: readonly Risk[], { bold, bad }: Styles): readonly string[] =>
   risks.length === 0

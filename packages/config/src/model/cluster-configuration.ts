@@ -188,8 +188,8 @@ export interface ResourceMeta {
   readonly liveMigration: boolean;
   /** If false, the agent's script runs even if Nyx has a built-in implementation of the agent. */
   readonly builtIn: boolean;
-  /** Whether the resource is tried again when failures have left it without a node. */
-  readonly retry: boolean;
+  /** Whether the resource is tried again when failures have left it without a node. `null`: see `allowsRetry`. */
+  readonly retry: boolean | null;
 }
 
 /** The meta attributes that can vary with time. Only the scheduler reads them. */

@@ -4,11 +4,12 @@ import { type PlacedPrimitive, placedPrimitives } from './effective-meta.ts';
 import { isWritableLocalFilesystem } from './requirements.ts';
 
 /** Agents that open a replicated or shared disk. */
-const DISK_AGENTS = /^ocf:[^:]+:(drbd|LVM|LVM-activate|Raid1|mdraid|ZFS|iscsi|iSCSILogicalUnit|rbd|VirtualDomain|Xen)$/;
+export const DISK_AGENTS =
+  /^ocf:[^:]+:(drbd|LVM|LVM-activate|crypt|Raid1|mdraid|ZFS|iscsi|iSCSILogicalUnit|rbd|VirtualDomain|Xen)$/;
 /** A database replicates its data if it is promotable, and otherwise finds it on shared storage. */
 const DATABASE_AGENTS = /^ocf:[^:]+:(pgsql|pgsqlms|mysql|mariadb|galera|redis|db2|oracle|SAPHana)$/;
 /** `none` is a bind mount. */
-const DISKLESS_FILE_SYSTEMS: readonly unknown[] = ['tmpfs', 'ramfs', 'none'];
+export const DISKLESS_FILE_SYSTEMS: readonly unknown[] = ['tmpfs', 'ramfs', 'none'];
 
 const holdsData = ({ primitive }: PlacedPrimitive): boolean =>
   DISK_AGENTS.test(primitive.agent) ||

@@ -19,8 +19,7 @@ export const META_DEFAULTS: ResourceMeta = {
   migrationThreshold: 3,
   // Let failures expire: three failures in a year are no reason to move a resource.
   failureTimeoutMs: 3_600_000,
-  // A fault that all nodes share must not keep a service down after it has ended.
-  retry: true,
+  retry: null,
   targetRole: 'Started',
   isManaged: true,
   maintenance: false,

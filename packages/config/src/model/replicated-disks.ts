@@ -3,7 +3,7 @@ import { t } from '@nyx/foundation';
 import type { ClusterConfiguration } from './cluster-configuration.ts';
 import { placedPrimitives } from './effective-meta.ts';
 
-const DRBD_AGENT = 'ocf:linbit:drbd';
+export const DRBD_AGENT = 'ocf:linbit:drbd';
 
 /** The handlers from drbd-utils that call Pacemaker's programs, and so do not work in a Nyx cluster. */
 export const PACEMAKER_DRBD_HANDLERS: readonly string[] = [

@@ -40,8 +40,7 @@ export function writtenRequirement(
   return (['nothing', 'quorum'] as const).find((weak) => values.includes(weak)) ?? null;
 }
 
-/** File systems whose server or lock manager coordinates the hosts that mount them. */
-const SHARED_FILE_SYSTEMS: readonly string[] = [
+export const NETWORK_FILE_SYSTEMS: readonly string[] = [
   'nfs',
   'nfs4',
   'cifs',
@@ -51,10 +50,9 @@ const SHARED_FILE_SYSTEMS: readonly string[] = [
   'ceph',
   'cephfs',
   'lustre',
-  'gfs2',
-  'ocfs2',
-  'cvfs',
 ];
+/** File systems whose server or lock manager coordinates the hosts that mount them. */
+const SHARED_FILE_SYSTEMS = [...NETWORK_FILE_SYSTEMS, 'gfs2', 'ocfs2', 'cvfs'];
 
 /** True unless the parameters prove that the mount is shared or read-only on every node. */
 export function isWritableLocalFilesystem({ agent, parameters, parametersOn }: PrimitiveConfiguration): boolean {

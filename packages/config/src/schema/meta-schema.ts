@@ -78,7 +78,7 @@ const META_OPTIONS = {
     key: 'retry',
     schema: Type.Boolean({
       description:
-        'If false, a resource that failures have left without a node stays stopped until they expire or are cleared. Default: true.',
+        'If false, a resource that failures have left without a node stays stopped until a cleanup. Default: true, but false for a shared disk, and for a promotable clone other than DRBD.',
     }),
     ...UNCHANGED,
     when: () => t`Move this setting out of \`when\`. It cannot vary with time.`,

@@ -24,7 +24,7 @@ import { isFit } from '../replicated/state/fitness.ts';
 import { findInstance, type Instance, instancesOn } from '../replicated/state/instance.ts';
 import { instanceHistory } from '../replicated/state/instance-queries.ts';
 import { isOnProbationFor } from '../replicated/state/probation.ts';
-import { isRetried, retriesOf } from '../replicated/state/retries.ts';
+import { isRetried } from '../replicated/state/retries.ts';
 import { assumingRetries } from './assumed-retries.ts';
 import { endedResources } from './ended-resources.ts';
 
@@ -57,29 +57,10 @@ export function withSparedNodes(
     .filter((name) => fencingOf(state, name)?.phase !== 'running');
   const view = { state, configuration, blocking: { ...blockingOn(model, failing), quorate: true } };
   const spared = failing.filter((name) => !isWorthFencing(view, name));
-  const targets = failing.filter((name) => !spared.includes(name));
-  return blockingOn(model, [...spared, ...(lacksTicket(model) ? [] : beyondOneFencing(state, targets))]);
+  return blockingOn(model, spared);
 }
 
 const lacksTicket = ({ tickets }: ClusterModel): boolean => tickets.some(({ granted, standby }) => !granted || standby);
-
-/** Returns the targets that would be fenced only over retries which have already cost a node, or are about to. */
-function beyondOneFencing(state: ClusterState, targets: readonly string[]): readonly string[] {
-  const retriesOn = (node: string) => failedStopsOn(state, node).flatMap((resource) => retriesOf(state, resource));
-  const spent = new Set([
-    ...state.retries.filter(({ hasFenced }) => hasFenced),
-    ...state.nodes.flatMap(({ name, fencing, condition }) =>
-      fencing?.phase === 'running' || condition === 'lost' ? retriesOn(name) : [],
-    ),
-  ]);
-  return targets.filter((node) => {
-    const isSpared = failedStopsOn(state, node).every(
-      (resource) => isRetried(state, resource) && retriesOf(state, resource).some((retry) => spent.has(retry)),
-    );
-    if (!isSpared) for (const retry of retriesOn(node)) spent.add(retry);
-    return isSpared;
-  });
-}
 
 function isWorthFencing({ state, configuration, blocking }: SparingView, node: string): boolean {
   const isBeingFenced = (name: string): boolean => isUnderFencingOrder(state, name) || isFencingRequested(state, name);
@@ -115,7 +96,10 @@ function isWorthFencing({ state, configuration, blocking }: SparingView, node: s
   const history = blocking.history.filter(
     (each) => !manageable.includes(idOf(each.resource)) || !failedStopsOn(state, each.node).includes(each.resource),
   );
-  const retried = assumingRetries({ state, configuration }, blocking, node, failed);
+  // The cleanup of an attempt is worth a node only if another one can take over without a further attempt.
+  const retried = failed.every((resource) => isRetried(state, resource))
+    ? { ...blocking, failCounts: blocking.failCounts.map((each) => ({ ...each, isWaived: false })) }
+    : assumingRetries({ state, configuration }, blocking, node, failed);
   const fenced = inject({ ...retried, history }, [{ kind: 'node', node, state: 'down' }]);
   const then = schedule(fenced);
   const running = (plan: Schedule): readonly ResourceAssignment[] =>

@@ -58,6 +58,7 @@ import type { StoredEntry } from '../reporting/catalog.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import { describeRequester } from '../reporting/template.ts';
 import { clusterModel } from '../scheduling/cluster-model.ts';
+import { attemptFor } from './countdowns.ts';
 import type { StatusInput } from './view-input.ts';
 
 interface Subject {
@@ -272,7 +273,7 @@ function resourceState(input: StatusInput, configuration: ClusterConfiguration, 
   if (restartingNodes(input, subject).length > 0) return 'starting';
   const isUnlaunchable = (name: string): boolean => subject.names.some((each) => hasLaunchFailure(state, each, name));
   if (activity && activity.activeOn.length > 0 && activity.activeOn.every(isUnlaunchable)) return 'blocked';
-  const isStuck = findBlocked(state, id) !== undefined;
+  const isStuck = findBlocked(state, id) !== undefined && attemptFor(input, id) === null;
   if (activity && activity.activeOn.length > 0) return subject.isClone && isStuck ? 'blocked' : 'started';
   if (waitReason !== null) return subject.isNew && !subject.stop ? 'starting' : 'unknown';
   return isStuck || activity?.instances.some(({ blocked }) => blocked) ? 'blocked' : 'stopped';

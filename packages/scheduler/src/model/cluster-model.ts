@@ -104,6 +104,8 @@ export interface ClusterModel {
   readonly isObserved?: boolean;
   /** The primitives whose service is tried again at `atMs`, despite its failures. Used only for explanations. */
   readonly retries?: readonly { readonly resource: string; readonly atMs: number }[];
+  /** The primitives that are never tried again despite their failures. Used only for explanations. */
+  readonly withoutRetry?: readonly string[];
   readonly tickets: readonly TicketModel[];
   readonly history: readonly ResourceHistory[];
   /**

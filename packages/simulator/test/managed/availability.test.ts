@@ -1,7 +1,9 @@
 /** Tests that the availability checker rejects an outage, and grants each exception only while its cause lasts. */
 import { expect, test } from 'vitest';
-import type { AvailabilityException } from '../../src/managed/checkers/availability.ts';
+import { type AvailabilityException, ServiceIsAvailable } from '../../src/managed/checkers/availability.ts';
+import { UnfitHosts } from '../../src/managed/checkers/unfit-hosts.ts';
 import { type Arbiter, ReferenceCluster } from '../../src/managed/matrix/reference-cluster.ts';
+import type { ManagedHost } from '../../src/managed/world/managed-host.ts';
 
 const started = (arbiter: Arbiter = 'bmc'): ReferenceCluster => new ReferenceCluster(arbiter, 'node-1');
 const observe = ({ availability }: ReferenceCluster): string => availability.observe(5000, 15_000);
@@ -69,6 +71,62 @@ test('a restart of nyxd or of the volume excuses no outage once the peers have m
   run.idle.agents?.crashResource('data');
   run.behavior.agents.set('data start node-2', 'fails');
   expect(() => observe(run)).toThrow(/the service is down after 120 s/);
+});
+
+test.each<readonly [string, Arbiter, (run: ReferenceCluster) => void]>([
+  [
+    'a boot of the last survivor',
+    'bmc',
+    (run) => {
+      run.active.isUnplugged = true;
+      kill(run, 'node-1');
+      run.runFor(100_000);
+      kill(run, 'node-2');
+      run.cluster.boot(run.idle);
+    },
+  ],
+  [
+    'a witness that the fence devices have replaced',
+    'witness',
+    (run) => {
+      run.cluster.witness.fail('down');
+      run.runFor(100_000);
+      kill(run, 'node-1');
+    },
+  ],
+])('%s excuses no outage', (_, arbiter, cause) => {
+  const run = started(arbiter);
+  cause(run);
+  run.behavior.agents.set('web start node-2', 'fails');
+  expect(() => observe(run)).toThrow(/the service is down after 120 s/);
+});
+
+test('a missing agent permits a fencing only while it keeps a wanted service down', () => {
+  const run = started();
+  const mayBeFenced = (host: ManagedHost): boolean => new UnfitHosts(run.cluster).mayBeFenced(host);
+  run.ask({ type: 'stop', resource: 'web' });
+  run.runFor(5000);
+  run.active.missingAgents.add('address');
+  run.idle.missingSecrets.add('unused');
+  expect(mayBeFenced(run.active)).toBe(false);
+  run.active.agents?.crashResource('address');
+  expect([mayBeFenced(run.active), mayBeFenced(run.idle)]).toEqual([true, false]);
+});
+
+test('running prerequisites excuse an outage only until a cleanup', () => {
+  const run = started();
+  const availability = new ServiceIsAvailable(run.cluster, {
+    resources: ['data', 'disk', 'address', 'web'],
+    boundMs: 30_000,
+    hasBrokenAgent: (host) => host === run.idle,
+  });
+  run.cluster.addChecker(availability);
+  for (const node of run.nodes) run.behavior.agents.set(`web start ${node}`, 'fails');
+  run.active.agents?.crashResource('web');
+  expect(availability.observe(5000, 15_000)).toBe('exception: running prerequisites');
+  run.behavior.agents.delete('web start node-1');
+  run.ask({ type: 'cleanup', resource: null, node: null });
+  expect(availability.observe(5000, 2000)).toMatch(/^down for/);
 });
 
 /** Each cause returns its repair. */

@@ -16,6 +16,9 @@ const ATTEMPT_MS = 32_000;
 const DUMMY = 'agent: ocf:heartbeat:Dummy';
 const ON_DATA = document('', 2, { resources: [...GROUP, DATA], stickiness: 100 });
 
+const RETRIED = { document: document('defaults: { retry: true }\n') };
+const CLEANUP: ClusterCommand = { type: 'cleanup', resource: null, node: null };
+
 const withWeb = (settings: string): string => document().replace(/nginx", operations: .*/, `nginx", ${settings} }`);
 const withResources = (text: string): string => document().replace(/^resources:[\s\S]*/m, `resources:\n${text}\n`);
 
@@ -68,11 +71,10 @@ constraints: [{ colocate: address, with: disk }, { colocate: web, with: address 
     expect(scene.fenced).toEqual([]);
   });
 
-  it('is tried with a growing delay, first where its prerequisites run, and keeps its fail counts', () => {
+  it('is tried with a growing delay, only where its prerequisites run, and keeps its fail counts', () => {
     const { scene, fault, repair, workIn } = failing(/start web/);
     const home = scene.placeOf('disk');
-    expect(new Set(workIn(1.5))).toEqual(new Set([`start web ${home}`, `stop web ${home}`]));
-    workIn(1);
+    expect(new Set(workIn(2.5))).toEqual(new Set([`start web ${home}`, `stop web ${home}`]));
     const delays = fault.timesMs.slice(2).map((ms, index) => Math.floor((ms - (fault.timesMs[index + 1] ?? 0)) / 1000));
     expect(delays).toEqual([5, 10, 20, 30, 30, 30]);
     repair();
@@ -80,14 +82,25 @@ constraints: [{ colocate: address, with: disk }, { colocate: web, with: address 
     expect(resources.find(({ id }) => id === 'web')?.failCounts).toEqual({ 'node-1': 1_000_000, 'node-2': 1_000_000 });
   });
 
-  it.each([
-    [/start web/, /start web node-1/, 'node-2'],
-    [/start web/, /start web node-2/, 'node-1'],
-    [/start (web node-1|data node-2)/, /start web node-1/, 'node-2'],
-  ])('after %s finds the node that works while %s still fails', (pattern, rest, node) => {
-    const { scene, repair } = failing(pattern, { document: ON_DATA });
-    repair('web', rest, 100_000);
-    scene.expectService(node);
+  it.each([/start web/, /start disk/, /start (web node-1|data node-2)/])(
+    'after %s stays with its volume until a cleanup, although the other node is repaired',
+    (pattern) => {
+      const { scene, fault, workIn } = failing(pattern, { document: ON_DATA });
+      const [home, other] = scene.host('node-1').agents?.promoted.has(DATA)
+        ? ['node-1', 'node-2']
+        : ['node-2', 'node-1'];
+      fault.pattern = new RegExp(`(?=.*${home})${pattern.source}`);
+      expect(workIn(4).filter((line) => line.includes(DATA) || line.includes(other))).toEqual([]);
+      scene.ask(home, CLEANUP);
+      scene.settle();
+      scene.expectService(other);
+    },
+  );
+
+  it.each(['node-1', 'node-2'])('finds the node that works if nothing runs, while %s still fails', (node) => {
+    const { scene, repair } = failing(/start disk/, RETRIED);
+    repair('web', new RegExp(`start disk ${node}`));
+    expect(scene.placeOf('web')).not.toBe(node);
   });
 
   it.each<readonly [string, (scene: Scene) => void]>([
@@ -113,6 +126,8 @@ constraints: [{ colocate: address, with: disk }, { colocate: web, with: address 
     const { scene } = failing(/start web/);
     for (const core of [scene.core('node-1'), scene.core('node-2')]) {
       expect(core.status().verdict.problems[0]?.countdown?.label).toBe('Time until the next attempt');
+      expect(core.status().verdict.problems[0]?.nextStep?.text).toContain('nyxctl maintenance on');
+      expect(core.status().resources.map(({ state }) => state)).toEqual(['started', 'started', 'stopped']);
       const model = core.schedulerModel();
       assert(model, 'the node is a member');
       expect(JSON.stringify(why(model, 'web'))).toMatch(/the next attempt is in \d s/);
@@ -120,7 +135,7 @@ constraints: [{ colocate: address, with: disk }, { colocate: web, with: address 
   });
 
   it('counts as down throughout an attempt that begins with a probe', () => {
-    const { scene } = failing(/start disk/, {}, 6);
+    const { scene } = failing(/start disk/, RETRIED, 6);
     const core = scene.core('node-1');
     scene.runUntil(() => !core.state.settled);
     scene.runUntil(() => {
@@ -130,7 +145,7 @@ constraints: [{ colocate: address, with: disk }, { colocate: web, with: address 
   });
 
   it('logs nothing for a start that fails as before', () => {
-    const { scene, workIn } = failing(/start disk/);
+    const { scene, workIn } = failing(/start disk/, RETRIED);
     workIn(2);
     const { lastSeq } = reportingOf(scene.core('node-1').state);
     expect(workIn(5)).toContain('start disk node-1');
@@ -203,12 +218,41 @@ constraints: [{ colocate: web, with: disk }, { colocate: queue, with: disk }]`);
     expect(workIn(1.5)).toEqual([]);
   });
 
-  it('whose stop fails continues on the other node after a fencing', () => {
-    const { scene, fault, repair, workIn } = failing(/start web/);
-    fault.pattern = /start web|stop web node-2/;
-    expect(workIn(1)).toContain('fenced node-2 by node-1');
-    repair();
+  it('whose stop fails fences its node only once another node can take over', () => {
+    const { scene, fault, workIn } = failing(/start web/);
+    fault.pattern = /(start|stop) web node-2/;
+    expect(workIn(2)).toEqual(['start web node-2', 'stop web node-2']);
+    scene.ask('node-1', { ...CLEANUP, node: 'node-1' });
+    workIn(1);
     scene.expectService('node-1');
+  });
+
+  it('does not mount a shared disk, also not for a dependent, and the status says so', () => {
+    const { scene, fault, workIn } = failing(/start web/);
+    fault.pattern = /start disk/;
+    scene.crash('disk');
+    workIn(1);
+    fault.pattern = null;
+    expect(workIn(2)).toEqual([]);
+    const core = scene.core('node-1');
+    const model = core.schedulerModel();
+    assert(model, 'the node is a member');
+    expect(JSON.stringify(why(model, 'disk'))).toContain('its retries are off');
+    expect(core.status().verdict.problems[0]?.nextStep?.text).toContain('Retries are off for disk.');
+    scene.ask('node-1', CLEANUP);
+    scene.runUntil(() => scene.placeOf('web') !== null);
+  });
+
+  it.each(['data', 'cache'])('does not start a database replica that a failed start of %s has left stale', (failed) => {
+    const text = withResources(`  cache: { clone: { interleave: true }, primitive: { ${DUMMY} } }
+  data: { promotable: { interleave: true }, primitive: { agent: ocf:heartbeat:redis } }\n  web: { ${DUMMY} }
+constraints: [{ colocate: data, with: cache }, { order: [cache, data] }, { colocate: web, with: promoted data },
+  { locate: promoted data, prefer: node-1 }, { locate: promoted data, prefer: node-2 }]`);
+    const { scene, fault, workIn } = failing(new RegExp(`start ${failed} node-2`), { document: text });
+    expect(scene.placeOf('web')).toBe('node-1');
+    fault.pattern = null;
+    scene.lose('node-1');
+    expect(workIn(2)).not.toContain('start data node-2');
   });
 
   it('takes over from an unfit node, on a node where the service has failed earlier', () => {

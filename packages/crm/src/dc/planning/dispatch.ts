@@ -10,6 +10,7 @@ import { MONITOR_TIMING_PARAMETER, operationModels } from '../../replicated/rule
 import type { ConfiguredState } from '../../replicated/state/cluster-state.ts';
 import { findInstance, type InstanceKey } from '../../replicated/state/instance.ts';
 import { startParametersOf } from '../../replicated/state/instance-queries.ts';
+import { isRetried } from '../../replicated/state/retries.ts';
 import type { ChangedAttributes, PlanAnnouncement } from '../../reporting/plan-events.ts';
 import { cloneFacts } from './instance-lists.ts';
 import { announcementOf } from './next-steps.ts';
@@ -100,6 +101,7 @@ function operationOf(input: DispatchInput, action: GraphAction): DispatchedOpera
   const isOther = start !== null && !(start.agent === configured.agent && start.digest === configured.digest);
   const asStarted = action.kind === 'probe' && isOther;
   const definition = start && (asStarted || KINDS_AS_STARTED.has(action.kind)) ? start : configured;
+  const isAttempt = action.kind === 'start' && isRetried(input.state, resource);
   return {
     operationId: input.nextOperationId(),
     kind: action.kind as DispatchedOperation['kind'],
@@ -112,7 +114,7 @@ function operationOf(input: DispatchInput, action: GraphAction): DispatchedOpera
     expectedExitCode: action.expectedExitCode,
     parameters: { ...definition.parameters },
     secrets: { ...definition.secrets },
-    meta: { ...definition.meta, ...action.meta },
+    meta: { ...definition.meta, ...action.meta, ...(isAttempt && { 'retry-attempt': 'true' }) },
     checkLevel: checkLevelOf(placed.primitive, action),
     ...optionsOf(operationModels(input.configuration, placed, null), action.operation, action.intervalMs),
     // A migrated resource keeps its start digest, so it restarts if its parameters change during or after the

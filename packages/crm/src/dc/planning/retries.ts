@@ -5,7 +5,7 @@
  * says nothing about any of them, and Nyx learns of its end only by trying. `retry-trials.ts` chooses the node.
  */
 
-import { namesInState, type PlacedPrimitive, type ServiceDefinition, serviceLayout } from '@nyx/config';
+import { namesInState, type PlacedPrimitive, type ServiceDefinition, serviceLayout, withoutNumber } from '@nyx/config';
 import type { GraphAction } from '@nyx/scheduler';
 import type { RetryProgress, RetryUpdate } from '../../replicated/messages/retry-messages.ts';
 import { operationModels } from '../../replicated/rules/operation-settings.ts';
@@ -49,8 +49,9 @@ export function reviewRetries(view: TrialView): RetryReview {
     const isStranded = facts.missing.length > 0 && facts.waivable.length > 0 && !facts.isBusy;
     if (isStranded && progress?.phase !== 'waiting') stranded.push(facts);
   }
-  const waived = chooseAttempts(view, stranded).flatMap(({ service, instances, resources }) => {
-    const { id, attempts } = service;
+  const waived = chooseAttempts(view, stranded).flatMap(({ service, instances }) => {
+    const { id, attempts, missing } = service;
+    const resources = [...new Set([...missing, ...instances.map(({ resource }) => resource)].map(withoutNumber))];
     const base = { service: id, resources, sinceMs: epochMs };
     if (known.get(id)?.phase !== 'waiting') {
       next.set(id, { ...base, attempts, phase: 'waiting', durationMs: delayMs(view, service) });
@@ -75,7 +76,7 @@ function withoutAttempt(view: TrialView, before: RetryProgress, facts: Facts): R
   const base = { service, resources, attempts, sinceMs: view.epochMs };
   if (phase === 'waiting' && missing.length > 0 && (isBusy || !isOver(before, view.epochMs))) return before;
   if (attempts === 0) return null;
-  // The record of a blocked service stays, because it may be what prevents a second fencing.
+  // The record of a blocked service stays, because it may be what spares its node.
   if (isBlocked || (missing.length > 0 && isBusy))
     return phase === 'trying' ? before : { ...base, phase: 'trying', durationMs: 0 };
   if (phase !== 'watching') return { ...base, phase: 'watching', durationMs: steadyMs(view, members) };

@@ -3,9 +3,9 @@
 import { type Static, Type } from 'typebox';
 import { Count, Epoch, Name, Num, OneOf, ReadonlyFields, ReadonlyList } from '../../schema-parts.ts';
 
-export const RETRY_PROGRESS = {
+export const RetryProgress = ReadonlyFields({
   service: Name,
-  /** The primitives that its attempts may start or move. */
+  /** The primitives that its attempts may start or promote. */
   resources: ReadonlyList(Name),
   attempts: Count,
   /** `waiting` for the next attempt, `trying`, or `watching` whether another attempt becomes necessary. */
@@ -14,8 +14,7 @@ export const RETRY_PROGRESS = {
   sinceMs: Num,
   /** How long the phase lasts. 0 for `trying`, which does not end by time. */
   durationMs: Count,
-};
-const RetryProgress = ReadonlyFields(RETRY_PROGRESS);
+});
 export type RetryProgress = Static<typeof RetryProgress>;
 
 export const RetryUpdate = Type.Object({

@@ -4,6 +4,7 @@
  */
 
 import {
+  allowsRetry,
   type CloneConfiguration,
   type ClusterConfiguration,
   type ConfiguredParameters,
@@ -118,11 +119,16 @@ export function wholeModel(input: ModelInput): ClusterModel {
     ...(configuration.observing && { isObserved: true }),
     ...(state.removal && { retired: state.removal.retired }),
     ...(state.retries.length > 0 && { retries: retryModels(state) }),
+    withoutRetry: withoutRetry(configuration),
     tickets: ticketModels(state.agentAttributes),
     ...instanceModels(state, configuration),
     inFlight: inFlight(state),
   };
 }
+
+const withoutRetry = memoized((configuration: ClusterConfiguration): readonly string[] =>
+  placedPrimitives(configuration).flatMap((placed) => (allowsRetry(configuration, placed) ? [] : placed.primitive.id)),
+);
 
 const retryModels = (state: ClusterState): NonNullable<ClusterModel['retries']> =>
   [...new Set(state.retries.flatMap(({ resources }) => resources))].flatMap((resource) => {

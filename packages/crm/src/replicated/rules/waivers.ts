@@ -1,6 +1,6 @@
 /** Decides which bans a retry may waive: those that only follow from failures which Nyx recovers from by itself. */
 
-import { primitiveOf } from '@nyx/config';
+import { allowsRetry, primitiveOf } from '@nyx/config';
 import type { OperationRecord } from '@nyx/scheduler';
 import { judgeResult, OCF, ON_FAIL_POLICIES } from '@nyx/scheduler/replay';
 import { type ConfiguredState, isNodeOnline } from '../state/cluster-state.ts';
@@ -20,7 +20,8 @@ export function isWaivable({ state, configuration }: ConfiguredState, instance: 
   if (instance.state === 'started' || instance.state === 'promoted' || pending.length > 0) return false;
   if (!failures.some(({ count, isWaived }) => count > 0 && !isWaived) && !history.some(isHardError)) return false;
   const placed = primitiveOf(configuration, instance.resource);
-  if (!placed?.meta.retry || !isNodeOnline(state, node) || hasFailedStop(instance)) return false;
+  if (!placed || !allowsRetry(configuration, placed)) return false;
+  if (!isNodeOnline(state, node) || hasFailedStop(instance)) return false;
   const operations = operationModels(configuration, placed, null);
   return failures.every(({ count, latest: { operation, intervalMs } }) => {
     if (operation === 'stop') return count === 0;

@@ -38,6 +38,7 @@ import {
   LineageEntry,
   NotificationProgress,
 } from '../messages/messages.ts';
+import { RetryProgress } from '../messages/retry-messages.ts';
 import { AgentAttribute } from './agent-attributes.ts';
 import { DocumentRevision, EarlierRevision } from './document-revisions.ts';
 import { FencingOperation, RequestedFencing } from './fencing-operation.ts';
@@ -46,7 +47,6 @@ import { Instance } from './instance.ts';
 import { Removal } from './removal.ts';
 import type { SealedReporting } from './reporting-data.ts';
 import { EVENT, emptyReporting, sealed } from './reporting-data.ts';
-import { Retry } from './retries.ts';
 import { Arbitration } from './witness-terms.ts';
 
 /**
@@ -319,7 +319,7 @@ export const ClusterState = Type.Object({
   instances: Type.Array(Instance),
   /** The resources that must stop before all of the committed configuration is in effect. */
   removal: Nullable(Removal),
-  retries: ReadonlyList(Retry),
+  retries: ReadonlyList(RetryProgress),
   /** Increases with each recorded result, and orders the history records. */
   callId: Num,
   /** The node on which each resource last ran, by the resource name in `instances`. */

@@ -2,24 +2,15 @@
 
 import { withoutNumber } from '@nyx/config';
 import { memoized } from '@nyx/foundation';
-import type { Static } from 'typebox';
-import { Flag, ReadonlyFields } from '../../schema-parts.ts';
-import { RETRY_PROGRESS } from '../messages/retry-messages.ts';
-import { type Instance, instancesOn } from './instance.ts';
-
-export const Retry = ReadonlyFields({
-  ...RETRY_PROGRESS,
-  /** A node has been fenced over a failed stop since the first attempt. */
-  hasFenced: Flag,
-});
-export type Retry = Static<typeof Retry>;
+import type { RetryProgress } from '../messages/retry-messages.ts';
+import type { Instance } from './instance.ts';
 
 /** The part of the replicated state that holds the records. Each change replaces the whole list. */
 interface WithRetries {
-  retries: readonly Retry[];
+  retries: readonly RetryProgress[];
 }
 
-const byResource = memoized((retries: readonly Retry[]) =>
+const byResource = memoized((retries: readonly RetryProgress[]) =>
   Map.groupBy(
     retries.flatMap((retry) => retry.resources.map((resource) => ({ resource, retry }))),
     ({ resource }) => resource,
@@ -27,7 +18,7 @@ const byResource = memoized((retries: readonly Retry[]) =>
 );
 
 /** Returns the retries that concern this primitive or instance. */
-export const retriesOf = ({ retries }: WithRetries, resource: string): readonly Retry[] =>
+export const retriesOf = ({ retries }: WithRetries, resource: string): readonly RetryProgress[] =>
   byResource(retries)
     .get(withoutNumber(resource))
     ?.map(({ retry }) => retry) ?? [];
@@ -46,17 +37,6 @@ export const isInAttempt = (
 export function nextAttemptMs(state: WithRetries, resource: string): number | null {
   const waiting = retriesOf(state, resource).filter(({ phase }) => phase === 'waiting');
   return waiting.length === 0 ? null : Math.min(...waiting.map(({ sinceMs, durationMs }) => sinceMs + durationMs));
-}
-
-/** Charges the fencing or reset of a node to the retries whose resources it could not stop. */
-export function noteFencedRetries(state: WithRetries & { instances: Instance[] }, node: string): void {
-  const failed = instancesOn(state, node).filter(({ failures }) =>
-    failures.some(({ latest }) => latest.operation === 'stop'),
-  );
-  const affected = new Set(failed.flatMap(({ resource }) => retriesOf(state, resource)));
-  state.retries = state.retries.map((each) =>
-    affected.has(each) && each.attempts > 0 ? { ...each, hasFenced: true } : each,
-  );
 }
 
 /** Forgets the retries that concern the instances, so that their next failure begins a new incident. */

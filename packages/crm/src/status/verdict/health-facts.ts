@@ -1,6 +1,14 @@
 /** The facts from which the verdict is computed, and their collection from the manager's state. */
 
-import { floatingAddresses, placedPrimitives, type ServiceDefinition, serviceLayout, topLevelOf } from '@nyx/config';
+import {
+  allowsRetry,
+  floatingAddresses,
+  placedPrimitives,
+  primitiveOf,
+  type ServiceDefinition,
+  serviceLayout,
+  topLevelOf,
+} from '@nyx/config';
 import type { Countdown, FailureStatus, Override, StatusView } from '@nyx/contract';
 import type { DetailedWarning, ProblemDraft } from '@nyx/contract/problems';
 import { inEnglish } from '@nyx/foundation';
@@ -49,6 +57,8 @@ export interface HealthFacts {
   readonly countdownFor: (node: string) => Countdown | null;
   /** Takes a primitive or a top-level resource. */
   readonly attemptFor: (resource: string) => ReturnType<typeof attemptFor>;
+  /** Takes a primitive or an instance. */
+  readonly allowsRetry: (resource: string) => boolean;
   readonly standbyRequestOf: (node: string) => Pick<Override, 'by' | 'reason' | 'at'> | undefined;
   /** The floating address of each primitive that has one. */
   readonly addresses: ReadonlyMap<string, string>;
@@ -111,6 +121,10 @@ export function collectHealthFacts(input: StatusInput, status: HealthFacts['stat
     probeProblems: view ? probeProblems(view, assessments) : [],
     countdownFor: (node) => countdownFor(input, node),
     attemptFor: (id) => attemptFor(input, layout?.members.get(id)?.at(-1)?.primitive.id ?? id),
+    allowsRetry: (resource) => {
+      const own = configuration && primitiveOf(configuration, resource);
+      return !own || allowsRetry(configuration, own);
+    },
     absenceOf: (node) => seqAt(state, `node ${node}`),
     addresses: new Map(
       (configuration ? floatingAddresses(configuration) : []).map(({ resource, address }) => [resource, address]),

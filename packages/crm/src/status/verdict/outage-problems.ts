@@ -117,7 +117,21 @@ function awaitedNode(cause: OutageCause): string | null {
   return cause.type === 'stopped' || cause.type === 'replica-frozen' ? (cause.lostNode ?? null) : null;
 }
 
-function outageStep({ status, attemptFor }: HealthFacts, resource: string, cause: OutageCause | null): NextStep | null {
+/** The advice for the top-level resource `top`, which is down because `resource` has failed. */
+function repairStep({ attemptFor, allowsRetry }: HealthFacts, top: string, resource: string): NextStep {
+  const outlook = attemptFor(top) ? [t`Nyx keeps trying to start the service, but moves nothing that runs.`] : [];
+  const setting = allowsRetry(resource)
+    ? []
+    : [
+        t`Retries are off for ${resource}. Check its data first: the start of an outdated or damaged copy can lose data.`,
+      ];
+  const caution = t`Before you work on the data, run \`nyxctl maintenance on\`, and afterward \`nyxctl maintenance off\`.`;
+  const { text, action } = cleanupStep(resource);
+  return { text: joinSentences([...outlook, ...setting, caution, text]), action };
+}
+
+function outageStep(facts: HealthFacts, resource: string, cause: OutageCause | null): NextStep | null {
+  const { status, attemptFor } = facts;
   if (cause?.type === 'replica-frozen') return nextStepOf(renderPhrase(cause.remedy));
   if (cause?.type === 'unreachable') return nextStepOf(t`Repair the network of ${cause.node}.`);
   if (cause?.type === 'unanswered' && cause.isSinceStart && !cause.isUnmonitored && status.settled)
@@ -133,13 +147,9 @@ function outageStep({ status, attemptFor }: HealthFacts, resource: string, cause
     });
   if (cause?.type === 'restarting')
     return nextStepOf(t`If it does not finish, check on ${cause.node}: systemctl list-jobs`);
-  if (cause?.type === 'failed' && attemptFor(resource))
-    return nextStepOf(
-      t`Fix the cause. Nyx keeps trying to start the service. To try at once, run: nyxctl cleanup ${cause.resource}`,
-      { type: 'cleanup', resource: cause.resource },
-    );
+  if (cause?.type === 'failed' && (status.settled || attemptFor(resource)))
+    return repairStep(facts, resource, cause.resource);
   if (!status.settled) return null;
-  if (cause?.type === 'failed') return cleanupStep(cause.resource);
   const node = cause?.type === 'no-node' && cause.nodes.find(({ state }) => state === 'standby')?.node;
   if (node) return nextStepOf(t`To bring ${node} online, run: nyxctl unstandby ${node}`, { type: 'unstandby', node });
   const left = cause === null && status.nodes.find(({ state, pending }) => state === 'left' && pending !== null)?.name;

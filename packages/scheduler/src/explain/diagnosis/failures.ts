@@ -72,6 +72,9 @@ function withNextAttempt({ model }: PlanIndex, resource: string, text: string): 
   return t`${text}; the next attempt is in ${Math.max(0, Math.ceil((retry.atMs - model.nowMs) / 1000))} s`;
 }
 
+const withRetrySetting = ({ model }: PlanIndex, resource: string, text: string): string =>
+  model.withoutRetry?.includes(resource) ? t`${text}, and its retries are off` : text;
+
 /** Explains that a primitive is banned from a node because its fail count reached the migration threshold. */
 export function tooManyFailures(lookup: PlanIndex, failure: NodeFailure): Cause {
   const { resource, node, count } = failure;
@@ -81,10 +84,13 @@ export function tooManyFailures(lookup: PlanIndex, failure: NodeFailure): Cause 
   const last = entriesOf(lookup.model.failCounts, resource)
     .filter((each) => each.node === node)
     .reduce((latest, { lastFailureMs }) => Math.max(latest, lastFailureMs), 0);
-  const failed =
+  const failed = withRetrySetting(
+    lookup,
+    resource,
     threshold < INFINITY && count < INFINITY
       ? t`${failureWords(failure)}, migration-threshold is ${threshold}`
-      : failureWords(failure);
+      : failureWords(failure),
+  );
   return {
     ...failureCause(failure),
     say: () =>
@@ -137,7 +143,7 @@ function banOfNode(lookup: PlanIndex, failure: NodeFailure): readonly Cause[] {
   const how = t`${operationWords(isProbe(last) ? 'probe' : last.operation)}: ${quoted(last)}`;
   const say = (nodes: readonly string[]): string => {
     const text = t`${resource} cannot run on ${listed(nodes)}: ${lack()} (${how})`;
-    return withNextAttempt(lookup, resource, text) ?? text;
+    return withNextAttempt(lookup, resource, text) ?? withRetrySetting(lookup, resource, text);
   };
   return [{ ...failureCause(failure), key: say([]), nodes: [node], say }];
 }

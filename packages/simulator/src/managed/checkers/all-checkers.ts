@@ -7,6 +7,7 @@ import type { ManagedChecker } from './checker.ts';
 import { NoNodeFencesItself } from './fenced-by-others.ts';
 import { LostNodesAreFencedFirst } from './fenced-first.ts';
 import { GracePeriodFollowsQuorum } from './grace-period.ts';
+import { RetriesDoNoHarm } from './harmless-retries.ts';
 import { HistoryFollowsConstraints } from './history.ts';
 import { LaunchFailureAloneNeverFences } from './launch-failures.ts';
 import { NoNeedlessFencing } from './needless-fencing.ts';
@@ -35,6 +36,7 @@ export const managedCheckers = (cluster: ManagedCluster): readonly ManagedChecke
   new OneNodeSurvives(cluster),
   new RedundancyComesBack(cluster),
   new OperationsDoNotLoop(cluster),
+  new RetriesDoNoHarm(cluster),
   new ResourcesStopBeforeShutdown(),
   new NoNeedlessFencing(cluster),
   new GracePeriodFollowsQuorum(),

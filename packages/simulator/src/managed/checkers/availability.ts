@@ -3,7 +3,7 @@
  * an operator.
  *
  * Whether a node could is decided from the true state of hosts, links, devices and data. The managers supply only the
- * operator's committed settings. The status is read for its promises, and never excuses an outage.
+ * operator's committed settings and the arbitration terms. The status is read for its promises, and never excuses an outage.
  */
 import { type OperationInFlight, type PlacedPrimitive, placedPrimitives, unmanagedBy } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
@@ -14,6 +14,7 @@ import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import { thingOf } from '../world/things.ts';
 import { type ManagedChecker, type OperatorRequest, refusalOf } from './checker.ts';
+import { hasRetries, TrueFailures } from './true-failures.ts';
 import { essentialMembers, servesOn } from './true-verdict.ts';
 import { hasMostVotes } from './votes.ts';
 
@@ -33,6 +34,8 @@ const EXCEPTIONS = [
   'unfenceable peer',
   'data not provably current',
   'failed stop',
+  'retries are off',
+  'running prerequisites',
 ] as const;
 export type AvailabilityException = (typeof EXCEPTIONS)[number];
 
@@ -83,6 +86,12 @@ export class ServiceIsAvailable implements ManagedChecker {
   readonly #sacrificed = new Set<ManagedHost>();
   /** The hosts on which an explicit `on-fail` keeps the service from running, until the operator cleans up. */
   readonly #barredByPolicy = new Set<ManagedHost>();
+  /** The resources that count as running on each host despite a failure, until their next stop there. */
+  readonly #ignored = new Map<ManagedHost, Set<string>>();
+  readonly #failures = new TrueFailures();
+  /** The host that has continued alone, while its peer has stayed off. */
+  #lastSurvivor: ManagedHost | null = null;
+  #aloneMs = 0;
 
   constructor(cluster: ManagedCluster, service: WatchedService) {
     this.#cluster = cluster;
@@ -123,6 +132,7 @@ export class ServiceIsAvailable implements ManagedChecker {
         this.#hasMetAll.delete(host);
       if (hosts.every((peer) => peer.hasTakenPart && host.manager?.sees(peer.id))) this.#hasMetAll.add(host);
     }
+    this.#noteLastSurvivor(elapsedMs);
     const configuration = this.#configuration;
     // A cluster that has never formed has no configuration.
     this.exception = configuration === null ? 'no authority' : null;
@@ -141,7 +151,20 @@ export class ServiceIsAvailable implements ManagedChecker {
     throw new Violation(this.property, `the service is ${state} after ${seconds} s, but ${able.name} could run it`);
   }
 
+  /** A host is the last survivor once it has had the time to fence its peer, and to store that. */
+  #noteLastSurvivor(elapsedMs: number): void {
+    const { hosts } = this.#cluster;
+    if (hosts.some((host) => host.isPowered && host !== this.#lastSurvivor)) this.#lastSurvivor = null;
+    const [host, other] = hosts.filter(({ isPowered }) => isPowered);
+    const configuration = this.#configuration;
+    if (!host || other || !configuration?.quorum.twoNode || !host.answers || !host.hasTakenPart) this.#aloneMs = 0;
+    else this.#aloneMs = this.#obstacleOf(host, configuration) === null ? this.#aloneMs + elapsedMs : 0;
+    if (host && this.#aloneMs > TAKEOVER_MS) this.#lastSurvivor = host;
+  }
+
   onPowerLoss(host: ManagedHost): void {
+    this.#failures.onPowerLoss(host);
+    this.#ignored.delete(host);
     this.#leftRunning.delete(host);
     this.#hasMetAll.delete(host);
   }
@@ -160,6 +183,8 @@ export class ServiceIsAvailable implements ManagedChecker {
   }
 
   onAgent(host: ManagedHost, operation: OperationInFlight, ending: AgentEnding | null): void {
+    this.#failures.onAgent(host, operation, ending);
+    if (operation.kind === 'stop' && ending?.exitCode === 0) this.#ignored.get(host)?.delete(operation.resource);
     if (ending === null || ending.exitCode === operation.expectedExitCode) return;
     // An operation can fail before the first look.
     this.#configuration ??= host.manager?.core.configuration ?? null;
@@ -171,16 +196,19 @@ export class ServiceIsAvailable implements ManagedChecker {
       : operations?.monitors?.find((each) => each.intervalMs === intervalMs);
     const policy = settings?.onFail;
     if (policy === 'standby') this.#barredByPolicy.add(host);
-    if (policy === 'block' || policy === 'stop' || policy === 'ignore')
-      for (const each of this.#cluster.hosts) this.#barredByPolicy.add(each);
+    if (policy === 'ignore') this.#ignored.set(host, (this.#ignored.get(host) ?? new Set<string>()).add(resource));
+    if (policy === 'block' || policy === 'stop') for (const each of this.#cluster.hosts) this.#barredByPolicy.add(each);
   }
 
   onAnswer(request: OperatorRequest): void {
     const { command } = request;
+    this.#failures.onAnswer(request);
     const host = this.#cluster.host(request.host);
     if (command.type === 'announce-restart') this.#restarting.set(host, host.ring.incarnation);
-    if (command.type === 'cleanup' && !command.resource && !command.node && refusalOf(request) === null)
+    if (command.type === 'cleanup' && !command.resource && !command.node && refusalOf(request) === null) {
       this.#barredByPolicy.clear();
+      this.#ignored.clear();
+    }
   }
 
   /** Returns why the host cannot safely run the service, or `null` if it can. */
@@ -194,6 +222,9 @@ export class ServiceIsAvailable implements ManagedChecker {
     const lacksAgent = resources.some((id) => host.unlaunchable.has(id) || host.missingAgents.has(id));
     const isStuck = ({ agents }: ManagedHost): boolean => resources.some((id) => agents?.stopFailed.has(id));
     const canFence = (target: ManagedHost): boolean => this.#canFence(partition, target, configuration);
+    const banned = this.#members.filter((each) => !servesOn(host, each) && this.#failures.isBanned(host, each));
+    const runsElsewhere = (each: PlacedPrimitive): boolean =>
+      !servesOn(host, each) && partition.some((peer) => servesOn(peer, each));
     const applies: Record<AvailabilityException, () => boolean> = {
       'operator setting': () => this.#leftRunning.size > 0 || this.#isForbidden(host, configuration),
       'no fit node': () => !isPresent(host) || !host.isFit || lacksAgent || (hasBrokenAgent?.(host) ?? false),
@@ -207,6 +238,8 @@ export class ServiceIsAvailable implements ManagedChecker {
           const survivors = partition.filter((each) => each !== stuck);
           return stuck === host || !canFence(stuck) || !this.#hasAuthority(host, survivors, configuration);
         }),
+      'retries are off': () => banned.some((each) => !hasRetries(each, this.#members)),
+      'running prerequisites': () => banned.length > 0 && this.#members.some(runsElsewhere),
     };
     return EXCEPTIONS.find((exception) => applies[exception]()) ?? null;
   }
@@ -223,6 +256,7 @@ export class ServiceIsAvailable implements ManagedChecker {
       const holders = hosts.filter((each) => each === host || !each.answers || servesOn(each, placed));
       return (
         placed.meta.targetRole !== 'Started' ||
+        hosts.some((each) => this.#ignored.get(each)?.has(placed.primitive.id) && !servesOn(each, placed)) ||
         holders.some(({ name }) => unmanagedBy(state, configuration, placed, name) !== null) ||
         state.committed.overrides.some(({ kind, resource }) => kind === 'stop' && isNamed(resource)) ||
         configuration.constraints.some(
@@ -245,8 +279,11 @@ export class ServiceIsAvailable implements ManagedChecker {
     const { nodes, quorum, witness } = configuration;
     const store = this.#cluster.witness;
     if (partition.length === nodes.length) return true;
-    if (witness)
+    // Two nodes that have agreed to rely on their fence devices no longer need the witness.
+    const arbitration = host.manager?.core.state.arbitration;
+    if (witness && (arbitration?.terms.witness !== null || arbitration.change))
       return !witness.isDisarmed && store.unusableForMs(host.name) === 0 && store.members.includes(host.name);
+    if (host === this.#lastSurvivor) return true;
     if (quorum.waitForAll && !partition.some((each) => this.#hasMetAll.has(each))) return false;
     return quorum.twoNode || hasMostVotes(nodes, partition);
   }

@@ -8,17 +8,12 @@
  *
  * A resource with `retry` may fail forever, but only with the full delay between a failure and the next run.
  */
-import {
-  type Ending,
-  type InputBody,
-  type OperationInFlight,
-  type PlacedPrimitive,
-  placedPrimitives,
-} from '@nyx/crm/core';
+import type { InputBody, OperationInFlight } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker } from './checker.ts';
+import { hasFailed, isRetriedOn, placedOn } from './true-failures.ts';
 
 /**
  * One recovery runs an operation once. Changes in quick succession can each still cause a recovery after the last of
@@ -43,25 +38,9 @@ const CHANGES: readonly InputBody['type'][] = [
   'copies',
 ];
 
-/** The exit codes with which a probe reports a state: running, stopped and promoted. */
-const STATES: readonly number[] = [0, 7, 8];
-
-function hasFailed({ kind, expectedExitCode }: Pick<OperationInFlight, 'kind' | 'expectedExitCode'>, ending: Ending) {
-  // Nyx ignores the result of a notification, so it justifies no recovery.
-  if (kind === 'notify' || ['cancelled', 'not-launched'].includes(ending.status)) return false;
-  if (ending.status !== 'done') return true;
-  return kind === 'probe' ? !STATES.includes(ending.exitCode) : ending.exitCode !== expectedExitCode;
-}
-
 function describeOperation(host: ManagedHost, { kind, resource, notify }: OperationInFlight): string {
   const name = notify?.event ? `${notify.event.type}-${notify.event.operation} notification` : kind;
   return `the ${name} of ${resource} on ${host.name}`;
-}
-
-function metaOf({ manager }: ManagedHost, resource: string): PlacedPrimitive['meta'] | undefined {
-  const configuration = manager?.core.configuration;
-  const id = resource.replace(/:\d+$/, '');
-  return configuration ? placedPrimitives(configuration).find(({ primitive }) => primitive.id === id)?.meta : undefined;
 }
 
 /** Adds an operation ID under `key`, and returns the number of different IDs there. */
@@ -133,7 +112,8 @@ export class OperationsDoNotLoop implements ManagedChecker {
     // With `on-fail: ignore` or `block`, a monitor keeps running and reports the same failure again.
     if (this.#failures.get(what)?.has(failed.operationId)) return;
     this.#runs.clear();
-    const { migrationThreshold = 0, failureTimeoutMs = null, retry = false } = metaOf(host, failed.resource) ?? {};
+    const { migrationThreshold = 0, failureTimeoutMs = null } = placedOn(host, failed.resource)?.meta ?? {};
+    const retry = isRetriedOn(host, failed.resource);
     if (retry) this.#failedMs.set(what, this.#cluster.queue.nowMs);
     if (failureTimeoutMs !== null)
       this.#expiresMs.set(`${failed.resource} ${host.name}`, this.#cluster.queue.nowMs + failureTimeoutMs);

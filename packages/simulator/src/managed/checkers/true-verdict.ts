@@ -48,7 +48,10 @@ export const servesOn = (host: ManagedHost, { primitive, clone, meta }: PlacedPr
   hasRoleOn(host, primitive.id, clone?.promotion && meta.targetRole === 'Started' ? 'promoted' : 'active');
 
 /** The primitives that an operator has stopped, and those that a mandatory order stops with them. */
-function stoppedByOperator(host: ManagedHost, { overrides }: StatusView): ReadonlySet<string> {
+export function stoppedByOperator(
+  host: ManagedHost,
+  { overrides }: { readonly overrides: readonly Pick<StatusView['overrides'][number], 'kind' | 'resource'>[] },
+): ReadonlySet<string> {
   const configuration = host.manager?.core.configuration;
   if (!configuration) return new Set();
   const constraints = configuration.constraints.filter(

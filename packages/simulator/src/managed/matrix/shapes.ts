@@ -138,7 +138,7 @@ export function cellDocument(settings: CellSettings): string {
     ...[...layers, primitive(BYSTANDER)].map((layer) => entry(layer.id, layerEntry(settings, layer))),
     'constraints:',
     ...constraintsOf(settings, layers, ids.map(nameOfNode)).map((each) => `  - ${JSON.stringify(each)}`),
-    `defaults: { operation-timeout: ${settings.timeoutMs}ms }`,
+    `defaults: { retry: true, operation-timeout: ${settings.timeoutMs}ms }`,
     '',
   ].join('\n');
 }

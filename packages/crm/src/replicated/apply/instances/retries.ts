@@ -14,9 +14,9 @@ export function applyRetry(context: ApplyContext, { changed, ended, waived }: Re
   let attempted: string | null = null;
   for (const progress of changed) {
     if (!retries.has(progress.service)) recordFirstRetry(context, progress);
-    const { hasFenced = false, attempts = 0 } = retries.get(progress.service) ?? {};
+    const { attempts = 0 } = retries.get(progress.service) ?? {};
     if (progress.attempts > attempts) attempted = progress.service;
-    retries.set(progress.service, { ...progress, hasFenced });
+    retries.set(progress.service, progress);
   }
   for (const service of ended) {
     const { attempts = 0 } = retries.get(service) ?? {};

@@ -31,7 +31,6 @@ import {
 } from '../../state/fencing-operation.ts';
 import { isUnfitForAny } from '../../state/fitness.ts';
 import { interruptProbation } from '../../state/probation.ts';
-import { noteFencedRetries } from '../../state/retries.ts';
 import { selfFencingMs } from '../../state/witness-terms.ts';
 import { isoTime, type Writer } from '../../state/writer.ts';
 import type { ApplyContext } from '../context.ts';
@@ -263,7 +262,6 @@ function markIncarnationFenced(context: ApplyContext, node: NodeRecord, step: Fe
   node.lateFencingMs = 0;
   node.fencedMs = writer.epochMs;
   interruptProbation(node, writer.epochMs);
-  noteFencedRetries(state, node.name);
   // The ring treats a fenced incarnation as ended forever, so it is not notified of fabric fencing. A fabric-fenced
   // node can return with the same incarnation, and must be fenced again if it is lost again.
   if (!isFabricDevice(context.configuration, step.device)) {

@@ -19,7 +19,6 @@ import {
 import { endFencing } from '../../state/fencing-operation.ts';
 import { clearFailures, instancesOn } from '../../state/instance.ts';
 import { beginProbation } from '../../state/probation.ts';
-import { noteFencedRetries } from '../../state/retries.ts';
 import { doubtStandings } from '../../state/volume-standing.ts';
 import type { ApplyContext } from '../context.ts';
 import { noteStateFromDisk } from '../instances/node-events.ts';
@@ -35,8 +34,6 @@ export function applyArrival(state: ClusterState, arrival: Presence, boot: strin
   if (node.incarnation !== arrival.incarnation) {
     // Resources outlive a restart of `nyxd`. Their placement depends on failures and attributes, so these do too.
     if (node.boot !== boot || hasEndedResources(state, node)) {
-      // A host that has reset itself can be back before it counts as fenced.
-      noteFencedRetries(state, node.name);
       for (const instance of instancesOn(state, node.name)) clearFailures(instance);
       state.agentAttributes = withoutTransientOf(state.agentAttributes, node.name);
     }
