@@ -26,9 +26,7 @@ export function activeNodes(resource: Resource): ActiveNodes {
   let chosen: Node | null = null;
   let clean = 0;
   for (const node of nodes) {
-    // A node that returns after such a resource has failed over still has its old history. Only its probe can show a
-    // second copy.
-    const isClean = node.online && !node.unclean && !(resource.ignoresLostNodes && node.pending);
+    const isClean = node.online && !node.unclean;
     if (isClean) clean += 1;
     if (resource.partialSource) {
       if (node === resource.partialSource) chosen = node;

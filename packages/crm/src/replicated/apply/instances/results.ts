@@ -38,6 +38,7 @@ import {
   recordEnd,
 } from './operations.ts';
 import { unsettleForAttempt } from './retries.ts';
+import { supersedeRecords } from './takeovers.ts';
 
 /** Applies the result of an operation. It is ignored if the operation is no longer in flight. */
 export function applyResult(context: ApplyContext, result: Result): void {
@@ -89,6 +90,7 @@ export function finishOperation(context: ApplyContext, operation: OperationInFli
   const hasArrived =
     meaning === 'expected' && (STARTING_KINDS.includes(operation.kind) || operation.kind === 'promote');
   if (hasArrived) recordArrival(context, operation);
+  if (hasArrived || operation.kind === 'probe') supersedeRecords(context, instance, hasArrived);
   if (!isRoutine || multiple !== null) writeEnd(context, operation, ended, result, multiple, hasArrived);
   if (multiple !== null) reportMultipleActive(context, multiple, (node) => isManaged(context, { ...ended, node }));
   if (operation.kind !== 'stop') noteSupervision(instance, result);
