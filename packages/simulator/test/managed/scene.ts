@@ -40,6 +40,8 @@ export interface SceneOptions {
   readonly nodeCount?: number;
   /** Leaves out the checkers of events, alerts and the verdict. */
   readonly damagesReporting?: boolean;
+  /** Leaves out the checkers that assume fencing, for a takeover with `fencing: unfenced`. */
+  readonly skipsFencing?: boolean;
   readonly document?: string;
   /** The configuration file of each host whose file differs from `document`. */
   readonly documents?: Readonly<Record<string, string>>;
@@ -147,7 +149,8 @@ export class Scene {
     for (const host of cluster.hosts) host.document = documents[host.name] ?? text;
     if (!isUnjudged)
       for (const checker of [...managedCheckers(cluster), ...witnessCheckers(cluster)])
-        if (!(options.damagesReporting && checker.isAboutReporting)) cluster.addChecker(checker);
+        if (!(options.damagesReporting && checker.isAboutReporting) && !(options.skipsFencing && checker.needsFencing))
+          cluster.addChecker(checker);
     cluster.addChecker(this.#operationLog);
   }
 

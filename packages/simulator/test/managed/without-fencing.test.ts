@@ -12,7 +12,7 @@ const unfenced = ({ nodeCount = 2, ...options }: SceneOptions = {}, extra = ''):
   });
 
 /** A takeover without fencing breaks the checkers' rule that a lost node is fenced first. */
-const TAKES_OVER = { isUnjudged: true };
+const TAKES_OVER = { skipsFencing: true };
 
 it.each([
   [2, 'node-1', 1200],

@@ -8,6 +8,7 @@ import { NoNodeFencesItself } from './fenced-by-others.ts';
 import { LostNodesAreFencedFirst } from './fenced-first.ts';
 import { GracePeriodFollowsQuorum } from './grace-period.ts';
 import { RetriesDoNoHarm } from './harmless-retries.ts';
+import { ReturnsStopNothing } from './harmless-returns.ts';
 import { HistoryFollowsConstraints } from './history.ts';
 import { LaunchFailureAloneNeverFences } from './launch-failures.ts';
 import { NoNeedlessFencing } from './needless-fencing.ts';
@@ -38,6 +39,7 @@ export const managedCheckers = (cluster: ManagedCluster): readonly ManagedChecke
   new OperationsDoNotLoop(cluster),
   new RetriesDoNoHarm(cluster),
   new ResourcesStopBeforeShutdown(),
+  new ReturnsStopNothing(cluster),
   new NoNeedlessFencing(cluster),
   new GracePeriodFollowsQuorum(),
   new AlertsAreTrue(cluster),

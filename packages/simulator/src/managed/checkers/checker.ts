@@ -51,6 +51,8 @@ export interface ManagedChecker {
    * peers that may have newer state.
    */
   readonly needsOneHistory?: boolean;
+  /** True if the guarantee assumes that fencing is enabled. */
+  readonly needsFencing?: boolean;
   /** True if the property is about events, alerts or the verdict, and so cannot hold while a test damages them. */
   readonly isAboutReporting?: boolean;
   /** True if the property does not hold when the configuration fences nodes for resource failures. */

@@ -14,6 +14,7 @@ import { continuesByWitness } from './votes.ts';
 
 export class LostNodesAreFencedFirst implements ManagedChecker {
   readonly property = 'a lost node is fenced before its resources are started or promoted elsewhere';
+  readonly needsFencing = true;
   evaluations = 0;
   readonly #cluster: ManagedCluster;
   /** The host on which each exclusive resource last ran, or each clone was last promoted. */

@@ -12,6 +12,7 @@ import { UnfencedStarts } from './unfenced-starts.ts';
 
 export class ExclusiveResourcesRunOnce implements ManagedChecker {
   readonly property = 'an exclusive resource runs on one node at most, not counting fabric-fenced nodes';
+  readonly needsFencing = true;
   evaluations = 0;
   readonly #cluster: ManagedCluster;
   readonly #unfencedStarts: UnfencedStarts;
@@ -51,6 +52,7 @@ export class ExclusiveResourcesRunOnce implements ManagedChecker {
 
 export class ResourcesArePromotedOnce implements ManagedChecker {
   readonly property = 'a resource is promoted on one node at most';
+  readonly needsFencing = true;
   evaluations = 0;
   readonly #cluster: ManagedCluster;
 

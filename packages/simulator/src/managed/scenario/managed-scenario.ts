@@ -410,6 +410,22 @@ const withShape: Narrowed = (drawn, random) => {
   };
 };
 
+/** Faults are far enough apart for a takeover, which waits for the grace period, to precede a host's return. */
+const withoutFencing: Narrowed = (drawn, random) => ({
+  ...drawn,
+  terms: { ...drawn.terms, fencing: 'unfenced' },
+  faults: { ...drawn.faults, losePower: 15, cutOff: 6 },
+  faultIntervalMs: [1000, 14_000],
+  faultPhaseMs: 40_000,
+  // Commands and failing agents could explain a stop that a return has caused.
+  ...(random.stream('only absences').chance(0.5) && {
+    faults: withFaults('losePower', 'cutOff', 'panicHost')(drawn).faults,
+    faultsFromMs: drawn.firstBootsMs + 5 * drawn.agentMs[1] + 2000,
+    failProbability: 0,
+    hangProbability: 0,
+  }),
+});
+
 const NAMED: Readonly<Record<string, Narrowed>> = {
   quiet: (drawn) => ({ ...withFaults()(drawn), failProbability: 0, hangProbability: 0 }),
   managers: withFaults('crashManager', 'crashAllManagers', 'stallManager', 'stallAllManagers', 'blackout', 'crashRing'),
@@ -499,6 +515,7 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
   'damaged-reporting': (drawn) => ({ ...drawn, damagesReporting: true }),
   'launch-failures': (drawn) => ({ ...drawn, hasLaunchFaults: true }),
   unattended: (drawn) => ({ ...drawn, terms: { ...drawn.terms, fencing: 'devices' }, isUnattended: true }),
+  unfenced: withoutFencing,
   tickets: withTickets,
   witness: (drawn, random) => sometimesReplacing(withWitness(drawn, random), random),
   replacements: withReplacements,
@@ -591,6 +608,7 @@ export const MANAGED_SCENARIO_NAMES: readonly string[] = Object.keys(NAMED);
 /** Generates a random scenario, restricted to the named scenario unless `name` is `null`. */
 export function makeManagedScenario(random: SeededRandom, name: string | null): ManagedScenario {
   const drawn = drawManagedScenario(random);
+  if (name === null && random.stream('unfenced').chance(0.15)) return withoutFencing(drawn, random);
   const hasLaunchFaults = name === null && random.stream('launch').chance(0.15);
   const scenario =
     NAMED[name ?? '']?.(drawn, random.stream('named')) ??

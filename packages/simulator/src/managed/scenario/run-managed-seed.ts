@@ -83,9 +83,14 @@ export interface ManagedRunResult {
 const mayFenceReachableNodes = ({ settings, tickets = [] }: DocumentTerms): boolean =>
   fencesOnFailure(settings) || tickets.some(({ onLoss }) => onLoss === 'fence');
 
+/** Without fencing, each of two partitioned nodes continues alone. */
+const mayDiverge = ({ hasRecoveries, nodeCount, terms }: ManagedScenario): boolean =>
+  hasRecoveries || (terms.fencing === 'unfenced' && nodeCount === 2);
+
 const appliesTo = (scenario: ManagedScenario, checker: ManagedChecker): boolean =>
   !(checker.isAboutReporting && scenario.damagesReporting) &&
-  !(checker.needsOneHistory && scenario.hasRecoveries) &&
+  !(checker.needsFencing && scenario.terms.fencing === 'unfenced') &&
+  !(checker.needsOneHistory && mayDiverge(scenario)) &&
   !(checker.needsNoFencingOnFailure && mayFenceReachableNodes(scenario.terms));
 
 /** Returns the checkers that apply only to some scenarios. */

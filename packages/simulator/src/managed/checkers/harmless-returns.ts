@@ -1,0 +1,148 @@
+/**
+ * Checks that a host's return stops nothing by itself (guarantee 11): after a return, every stop, demotion or live
+ * migration on another host needs a fault or a command that the cluster has not finished handling.
+ */
+import {
+  type InputBody,
+  isOnline,
+  type ManagerCore,
+  mayRun,
+  type OperationInFlight,
+  placedPrimitives,
+} from '@nyx/crm/core';
+import { entryOf, Violation } from '../../checkers/checker.ts';
+import { nodesAllowedFor } from '../world/documents.ts';
+import type { AgentEnding } from '../world/host-agents.ts';
+import type { ManagedCluster } from '../world/managed-cluster.ts';
+import type { ManagedHost } from '../world/managed-host.ts';
+import type { ManagedChecker } from './checker.ts';
+
+const REASONS: readonly InputBody['type'][] = ['submit', 'shut-down', 'network-failure', 'write-attributes'];
+const INTERRUPTING: readonly OperationInFlight['kind'][] = ['stop', 'demote', 'migrateTo'];
+/** The exit codes with which a probe reports a state: running, stopped and promoted. */
+const STATES: readonly number[] = [0, 7, 8];
+
+/** What has happened around one manager since its partition was last at rest. */
+interface Watch {
+  /** A command, a failure or a real second copy may explain any stop. */
+  hasReason: boolean;
+  /** The loss of a peer explains any stop, except of the resources that were taken over since. `null` without a loss. */
+  takenOver: Set<string> | null;
+  readonly returned: Set<ManagedHost>;
+  peers: readonly ManagedHost[];
+  version: string | undefined;
+  quietLooks: number;
+}
+
+export class ReturnsStopNothing implements ManagedChecker {
+  readonly property = "a host's return stops nothing by itself";
+  evaluations = 0;
+  readonly #cluster: ManagedCluster;
+  readonly #watches = new Map<ManagedHost, Watch>();
+
+  constructor(cluster: ManagedCluster) {
+    this.#cluster = cluster;
+  }
+
+  #noteReason(): void {
+    for (const watch of this.#watches.values()) Object.assign(watch, { hasReason: true, quietLooks: 0 });
+  }
+
+  onRecovered(host: ManagedHost): void {
+    this.#watches.delete(host);
+  }
+
+  onStep(host: ManagedHost, { type }: InputBody): void {
+    const { manager } = host;
+    if (!manager) return;
+    const version = manager.core.state.committed.version?.digest;
+    const watch = entryOf(this.#watches, host, (): Watch => {
+      return { hasReason: true, takenOver: null, returned: new Set(), peers: [], version, quietLooks: 0 };
+    });
+    if (REASONS.includes(type)) this.#noteReason();
+    // A merge can bring a command that was given in another partition.
+    if (version !== watch.version) Object.assign(watch, { version, hasReason: true, quietLooks: 0 });
+    if (type !== 'membership') return;
+    const peers = this.#cluster.hosts.filter((peer) => peer !== host && manager.sees(peer.id));
+    if (watch.peers.some((peer) => !peers.includes(peer))) watch.takenOver = new Set();
+    for (const peer of peers.filter((each) => !watch.peers.includes(each))) {
+      watch.returned.add(peer);
+      if (holdsLimitedRole(peer)) watch.hasReason = true;
+      if (!watch.hasReason) this.evaluations++;
+    }
+    Object.assign(watch, { peers, quietLooks: 0 });
+  }
+
+  onAgent(_host: ManagedHost, { kind, expectedExitCode }: OperationInFlight, ending: AgentEnding | null): void {
+    const expected = kind === 'probe' ? STATES : [expectedExitCode];
+    if (ending && (ending.status !== 'done' || !expected.includes(ending.exitCode))) this.#noteReason();
+  }
+
+  onOperation(host: ManagedHost, { kind, operation, resource }: OperationInFlight): void {
+    const watch = this.#watches.get(host);
+    const core = host.manager?.core;
+    if (!watch || !core) return;
+    if (kind === 'start' || kind === 'promote') watch.takenOver?.add(resource);
+    if (!INTERRUPTING.includes(kind) || watch.hasReason || watch.takenOver?.has(resource) === false) return;
+    const returned = [...watch.returned].map(({ name }) => name);
+    const mayMove =
+      !staysInPlace(core) && core.state.nodes.some((node) => returned.includes(node.name) && isOnline(node));
+    if (returned.length === 0 || mayMove) return;
+    const names = returned.join(' and ');
+    throw new Violation(this.property, `${host.name} began to ${operation} ${resource} after ${names} had returned`);
+  }
+
+  onLook(): void {
+    if (this.#cluster.hosts.some((host) => host.isPowered && !host.isFit)) this.#noteReason();
+    for (const [host, watch] of this.#watches) {
+      watch.quietLooks = [host, ...watch.peers].every(isAtRest) ? watch.quietLooks + 1 : 0;
+      // A result that is still on its way to the managers has arrived by the second look.
+      if (watch.quietLooks < 2) continue;
+      Object.assign(watch, { hasReason: false, takenOver: null });
+      watch.returned.clear();
+    }
+  }
+}
+
+/** True if the host really has, or may be entering, a role that not every node may have at once. */
+const holdsLimitedRole = ({ agents }: ManagedHost): boolean =>
+  agents !== null &&
+  (agents.isBusy || agents.promoted.size > 0 || [...agents.active].some((each) => nodesAllowedFor(each) < Infinity));
+
+/** True if no work waits for a node, for quorum, or for the end of a failure. */
+function isAtRest({ answers, agents, manager, hasTakenPart }: ManagedHost): boolean {
+  if (!answers || !hasTakenPart || agents?.isBusy || !manager?.core.quorate) return false;
+  const { state, configuration } = manager.core;
+  return (
+    state.settled &&
+    state.nodes.every(({ name, condition, networkFailure }) => {
+      const instances = state.instances.filter(({ node }) => node === name);
+      if (condition === 'left') return !instances.some(mayRun);
+      if (condition === 'lost') return !configuration?.fencing.enabled;
+      if (condition !== 'online') return condition === 'fenced';
+      return (
+        !networkFailure && instances.every(({ failures, launchFailure }) => failures.length === 0 && !launchFailure)
+      );
+    })
+  );
+}
+
+/** True if every resource is sticky, and no setting can give it a reason to use one more node. */
+function staysInPlace({ configuration }: ManagerCore): boolean {
+  if (!configuration) return false;
+  const { constraints, nodes, placement } = configuration;
+  const locations = constraints.filter((each) => each.kind === 'location');
+  const isImpartial = ({ resource, score }: (typeof locations)[number]): boolean =>
+    nodes.every(({ name }) =>
+      locations.some((each) => each.resource === resource && each.nodes === name && each.score === score),
+    );
+  return (
+    placement.strategy === 'default' &&
+    placement.health.strategy === 'none' &&
+    placedPrimitives(configuration).every(
+      ({ meta, clone }) => meta.stickiness > 0 && (!clone || (clone.interleave && !clone.unique)),
+    ) &&
+    locations.every(isImpartial) &&
+    constraints.every((each) => each.kind !== 'colocation' || each.score >= 1_000_000)
+  );
+}
