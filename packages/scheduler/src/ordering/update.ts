@@ -6,7 +6,7 @@
 import { findCompatibleInstance } from '../assign/interleave.ts';
 import { clearFlag, findAction, has, orderActions } from '../state/action.ts';
 import { ACTION, ORDER } from '../state/action-flags.ts';
-import { type Action, type Node, type Resource, ROLE } from '../state/cluster.ts';
+import { type Action, type Cluster, type Node, type Resource, ROLE } from '../state/cluster.ts';
 import { currentRoleOf, nextRoleOf } from '../state/place.ts';
 import { flagsOf, originalTask } from './collective.ts';
 import { type Propagation, revisitAfter } from './propagation.ts';
@@ -115,7 +115,7 @@ function updateOne(propagation: Propagation, step: OrderStep, changes: Changes):
   const firstBefore = first.flags;
   const thenBefore = then.flags;
   applyUp(step);
-  applyDown(step);
+  applyDown(propagation.cluster, step);
   if (thenBefore !== then.flags) {
     changes.then = true;
     if (then.resource?.parent) {
@@ -147,7 +147,7 @@ function applyUp({ first, then, filter, type }: OrderStep): void {
   }
 }
 
-function applyDown(step: OrderStep): void {
+function applyDown(cluster: Cluster, step: OrderStep): void {
   const { first, then, flags, filter, type } = step;
   if (type & ORDER.firstElseThen && filter & ACTION.optional && !has(first, ACTION.runnable)) {
     clearFlag(then, ACTION.migratable);
@@ -172,7 +172,7 @@ function applyDown(step: OrderStep): void {
     clearFlag(then, ACTION.optional);
     then.reason ??= { code: 'required', resource: first.resource?.id ?? first.task, task: first.task };
   }
-  if (type & ORDER.intermediateStop) applyRestart(first, then, filter);
+  if (type & ORDER.intermediateStop) applyRestart(cluster, first, then, filter);
 }
 
 /**
@@ -196,7 +196,7 @@ function applyAsymmetric(first: Action, then: Action): void {
   clearFlag(then, ACTION.optional | ACTION.runnable);
 }
 
-function applyRestart(first: Action, then: Action, filter: number): void {
+function applyRestart(cluster: Cluster, first: Action, then: Action, filter: number): void {
   const resource = then.resource as Resource;
   const required = (filter & ACTION.optional) !== 0 && !has(then, ACTION.optional);
   const cannotStart =
@@ -205,5 +205,13 @@ function applyRestart(first: Action, then: Action, filter: number): void {
   if (has(first, ACTION.runnable)) clearFlag(first, ACTION.optional);
   if (!has(then, ACTION.optional)) clearFlag(first, ACTION.optional);
   if (!has(then, ACTION.migratable)) clearFlag(first, ACTION.migratable);
-  if (!has(first, ACTION.optional) && !has(first, ACTION.runnable)) clearFlag(then, ACTION.runnable);
+  if (!has(first, ACTION.optional | ACTION.runnable) && !stopsDespiteLostNode(cluster, first, then))
+    clearFlag(then, ACTION.runnable);
 }
+
+/** A partition without quorum cannot fence, so its group would never stop if a later member may also run on a lost node. */
+const stopsDespiteLostNode = ({ quorate, model }: Cluster, first: Action, then: Action): boolean =>
+  !quorate &&
+  ['stop', 'demote'].includes(model.options.noQuorumPolicy) &&
+  then.task === 'stop' &&
+  first.node?.online === false;
