@@ -44,6 +44,7 @@ export const SUBJECTS: Readonly<Record<string, readonly string[]>> = {
     `${CRM}/replicated/apply/nodes/arbitration.ts`,
     `${CRM}/replicated/state/witness-terms.ts`,
   ],
+  drbd: [`${CRM}/member/claim-review.ts`, `${CRM}/replicated/state/volume-standing.ts`],
   revocation: [
     `${CRM}/replicated/apply/commands/grants.ts`,
     `${CRM}/replicated/apply/commands/users.ts`,

@@ -76,7 +76,7 @@ export class ReferenceCluster extends CellCluster {
   constructor(arbiter: Arbiter, dc: string, onTrace?: (line: string) => void) {
     super(referenceDocument(arbiter), { nodeCount: idsOf(arbiter).length, dc }, onTrace);
     const { cluster } = this;
-    const volume = new DrbdVolume(cluster, arbiter === 'witness');
+    const volume = new DrbdVolume(cluster, { promotesConsistent: arbiter === 'witness' });
     const resources = [DATA, ...SERVICE_MEMBERS];
     const availability = new ServiceIsAvailable(cluster, { resources, boundMs: AVAILABLE_WITHIN_MS, volume });
     this.volume = volume;

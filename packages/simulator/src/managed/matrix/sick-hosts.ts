@@ -9,6 +9,7 @@ import type { ManagedChecker } from '../checkers/checker.ts';
 import { DATA } from '../world/documents.ts';
 import type { FenceOrder } from '../world/fence-devices.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
+import { SICKNESSES } from '../world/sicknesses.ts';
 import type { Cell } from './cell.ts';
 import { ARBITERS, type Arbiter, ReferenceCluster } from './reference-cluster.ts';
 import { HOME, PEER } from './shapes.ts';
@@ -20,37 +21,6 @@ const REST_MS = 5000;
 /** A snapshot freezes a file system for this long at most. */
 const BRIEF_MS = 30_000;
 const EVENT_AFTER_MS = 2000;
-
-type Sickness = (host: ManagedHost, isSick: boolean) => void;
-
-const failDisk: Sickness = ({ disk }, isSick) => {
-  disk.condition = isSick ? 'read-only' : 'well';
-};
-
-const failLaunches: Sickness = (host, isSick) => {
-  host.launchesFenceAgents = !isSick;
-  if (isSick) host.unlaunchable.add('all');
-  else host.unlaunchable.delete('all');
-};
-
-/** A reboot cures none of these. */
-const SICKNESSES = {
-  'disk-full': ({ disk }, isSick) => {
-    disk.hasReserve = true;
-    disk.condition = isSick ? 'full' : 'well';
-  },
-  'disk-failing': failDisk,
-  'disk-hung': ({ disk }, isSick) => {
-    disk.hungUntilMs = isSick ? Number.POSITIVE_INFINITY : 0;
-  },
-  'no-launch': failLaunches,
-  // The daemon runs on from memory, but the host cannot start it again.
-  'system-disk': (host, isSick) => {
-    failDisk(host, isSick);
-    failLaunches(host, isSick);
-    host.canStartDaemon = !isSick;
-  },
-} as const satisfies Record<string, Sickness>;
 
 const VICTIMS = ['active', 'idle', 'both'] as const;
 const EVENTS = ['nothing', 'service-crashes', 'active-dies', 'idle-dies', 'replication-breaks', 'cold-start'] as const;

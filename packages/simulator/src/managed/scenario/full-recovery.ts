@@ -11,6 +11,7 @@ import {
   nodesAllowedFor,
   SERVICE,
   SERVICE_MEMBERS,
+  serviceNodes,
 } from '../world/documents.ts';
 import { wayOf } from '../world/host-agents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
@@ -138,10 +139,9 @@ export function describeIncompleteRecovery(
   if (hold) return `${hold.node ?? hold.resource ?? 'the cluster'} still has an override`;
   if (!state || !terms) return 'the current configuration was never submitted by an operator';
   if (terms.settings?.some(({ isTemporary }) => isTemporary)) return 'the configuration still has a temporary setting';
-  if (terms.shape) {
-    const isStandby = Object.values(state.committed.attributes).some(({ standby }) => standby);
-    return isStandby ? 'a node is still in standby' : describeIdleResource(cluster, terms.shape);
-  }
+  const isStandby = Object.values(state.committed.attributes).some(({ standby }) => standby);
+  if (isStandby && (terms.shape || terms.volume)) return 'a node is still in standby';
+  if (terms.shape) return describeIdleResource(cluster, terms.shape);
   const unready = state.arbitration ? describeUnreadyWitness(cluster) : null;
   if (unready !== null) return unready;
   const foreign = terms.unmanaged === 'all' ? null : findUnexpectedResource(cluster, terms);
@@ -172,7 +172,7 @@ export function describeIncompleteRecovery(
   );
   if (staleAlert) return `the last alert reported ${staleAlert.subject} as down, but it is running`;
   if (!terms.resources.includes(DATA) || terms.unmanaged.includes(DATA)) return null;
-  const places = cluster.hosts.filter(({ id }) => terms.nodes.includes(id) && !standby(id));
+  const places = cluster.hosts.filter(({ id }) => serviceNodes(terms).includes(id) && !standby(id));
   const without = places.find(({ agents }) => !agents?.active.has(DATA));
   if (without) return `${DATA} does not run on ${without.name}: ${why(DATA)}`;
   const holders = cluster.hosts.filter((host) => places.includes(host) || runsUnmanagedMember(host, terms));

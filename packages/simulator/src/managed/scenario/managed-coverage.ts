@@ -7,6 +7,7 @@ import type { ManagedChecker, OperatorRequest } from '../checkers/checker.ts';
 import type { FenceOrder } from '../world/fence-devices.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import { MANAGED_FAULTS } from './managed-scenario.ts';
+import { VOLUME_FAULTS } from './volume-faults.ts';
 
 /** The kinds of event log entries that a large simulation run must produce at least once. */
 const JOURNAL_KINDS = [
@@ -17,7 +18,7 @@ const JOURNAL_KINDS = [
 
 /** Coverage counters that must be nonzero after 1,000 seeds or more. */
 export const REQUIRED_MANAGED_COVERAGE: readonly string[] = [
-  ...MANAGED_FAULTS.map((name) => `fault: ${name}`),
+  ...[...MANAGED_FAULTS, ...VOLUME_FAULTS].map((name) => `fault: ${name}`),
   ...JOURNAL_KINDS.map((kind) => `journal: ${kind}`),
   'accepted: standby',
   'accepted: unstandby',
@@ -31,6 +32,8 @@ export const REQUIRED_MANAGED_COVERAGE: readonly string[] = [
   'accepted: stop',
   'accepted: start',
   'accepted: restart',
+  'accepted: claim-promotion',
+  'accepted: release-promotion',
   'refused requests',
   'snapshots sent to another manager',
   'wait-for-all ended by a manager',

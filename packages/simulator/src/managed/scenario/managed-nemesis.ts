@@ -1,4 +1,5 @@
 /** Injects the scenario's faults into a simulated cluster, and repairs everything at the end. */
+import { assert } from '@nyx/foundation';
 import type { SeededRandom } from '../../world/seeded-random.ts';
 import { DEVICE_KINDS } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
@@ -6,9 +7,10 @@ import type { ManagedHost } from '../world/managed-host.ts';
 import { MANAGED_FAULTS, type ManagedFaultWeights, type ManagedScenario } from './managed-scenario.ts';
 import type { Operators } from './operators.ts';
 import type { RandomBehavior } from './random-behavior.ts';
+import { VOLUME_FAULTS, VolumeFaults } from './volume-faults.ts';
 import { mustStayOff, strikeWithWitness } from './witness-faults.ts';
 
-type FaultName = keyof ManagedFaultWeights | 'witness' | 'changeWitness';
+type FaultName = keyof ManagedFaultWeights | 'witness' | 'changeWitness' | (typeof VOLUME_FAULTS)[number];
 
 /** A record of one injected fault, used for the trace and for minimization. */
 export interface ManagedFault {
@@ -31,6 +33,7 @@ export class ManagedNemesis {
   readonly #random: SeededRandom;
   readonly #skipped: ReadonlySet<number>;
   readonly #onFault: (fault: ManagedFault) => void;
+  readonly #ofVolume: VolumeFaults | undefined;
   #index = 0;
   #isOver = false;
   #isAttended = true;
@@ -49,6 +52,7 @@ export class ManagedNemesis {
     this.#random = random;
     this.#skipped = skipped;
     this.#onFault = onFault;
+    this.#ofVolume = parts.behavior.volume && new VolumeFaults(cluster, parts.behavior.volume);
   }
 
   begin(): void {
@@ -71,6 +75,7 @@ export class ManagedNemesis {
     this.#cluster.ring.network.healAll();
     this.#cluster.devices.reconnectAll();
     this.#cluster.witness.repair();
+    this.#ofVolume?.repairAll();
     for (const { disk } of this.#cluster.hosts) {
       disk.condition = 'well';
       disk.hungUntilMs = 0;
@@ -123,6 +128,7 @@ export class ManagedNemesis {
 
   #draw(random: SeededRandom): FaultName | null {
     const { faults, hasProcedures, hasRecoveries, testsPromises } = this.#scenario;
+    if (this.#ofVolume && !hasProcedures && random.chance(0.25)) return random.pick(VOLUME_FAULTS);
     if (this.#operators.knowsWitness && !hasProcedures && !testsPromises && random.chance(0.45))
       return hasRecoveries || random.chance(0.75) ? 'witness' : 'changeWitness';
     let left = random.unit() * MANAGED_FAULTS.reduce((sum, name) => sum + faults[name], 0);
@@ -142,6 +148,10 @@ export class ManagedNemesis {
       case 'changeWitness':
         this.#cluster.ask(host, this.#operators.withOtherWitness(random));
         return `an operator changes the witness on ${host.name}`;
+      case 'cutReplication':
+      case 'sickenHost':
+        assert(this.#ofVolume !== undefined, 'the cluster has a volume');
+        return this.#ofVolume.strike(name, random);
       case 'losePower':
         this.#cluster.cutPower(host, 'injected fault');
         return `${host.name} loses power`;
@@ -263,7 +273,7 @@ export class ManagedNemesis {
   }
 
   #crashResource(host: ManagedHost, random: SeededRandom): string {
-    const active = [...(host.agents?.active ?? [])];
+    const active = [...(host.agents?.active ?? [])].filter((each) => !this.#behavior.volume?.isHeldOpen(host, each));
     const resource = active.length > 0 ? random.pick(active) : null;
     if (resource !== null) host.agents?.crashResource(resource);
     return `${resource ?? 'no resource'} crashes on ${host.name}`;

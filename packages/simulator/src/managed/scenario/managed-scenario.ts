@@ -426,6 +426,36 @@ const withoutFencing: Narrowed = (drawn, random) => ({
   }),
 });
 
+/**
+ * Makes the promotable resource a DRBD volume, where its guarantees hold and no operator gives up a replica's data: with power
+ * fencing or a witness, and without recoveries, replacements or the removal of nodes, which needs four.
+ */
+const withVolume: Narrowed = (drawn, random) => {
+  const { terms, nodeCount, hasRecoveries, hasReplacements, hasOtherNetwork } = drawn;
+  const isFenced = terms.fencing === 'devices' || terms.fencing === 'none';
+  if (!terms.resources.includes(DATA) || !isFenced || nodeCount > 3 || hasRecoveries || hasReplacements) return drawn;
+  const volume = {
+    promotesConsistent: Boolean(terms.witness),
+    usesClusterLink: !hasOtherNetwork || random.chance(0.3),
+  };
+  return { ...drawn, terms: { ...terms, volume } };
+};
+
+/** A volume that is in use before the faults begin. A third of the runs have a witness, and some have no operator. */
+const withDrbd: Narrowed = (drawn, random) => {
+  const nodes = drawn.terms.nodes.slice(0, 3);
+  const base: ManagedScenario = random.chance(1 / 3)
+    ? withWitness(drawn, random)
+    : {
+        ...drawn,
+        nodeCount: nodes.length,
+        terms: { ...drawn.terms, nodes, fencing: 'devices' },
+        isUnattended: random.chance(0.3),
+      };
+  const terms = { ...base.terms, resources: [...SERVICE_MEMBERS, DATA] };
+  return { ...base, terms, hasRecoveries: false, firstBootsMs: 10, faultsFromMs: 5000 };
+};
+
 const NAMED: Readonly<Record<string, Narrowed>> = {
   quiet: (drawn) => ({ ...withFaults()(drawn), failProbability: 0, hangProbability: 0 }),
   managers: withFaults('crashManager', 'crashAllManagers', 'stallManager', 'stallAllManagers', 'blackout', 'crashRing'),
@@ -517,6 +547,7 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
   unattended: (drawn) => ({ ...drawn, terms: { ...drawn.terms, fencing: 'devices' }, isUnattended: true }),
   unfenced: withoutFencing,
   tickets: withTickets,
+  drbd: withDrbd,
   witness: (drawn, random) => sometimesReplacing(withWitness(drawn, random), random),
   replacements: withReplacements,
   votes: (drawn, random) => ({
@@ -602,6 +633,9 @@ const SECOND_LEVEL_SHARES: Readonly<Record<string, number>> = {
   levels: 1,
 };
 
+/** The scenarios whose clusters can have a DRBD volume. */
+const VOLUME_SCENARIOS: readonly (string | null)[] = [null, 'witness', 'drbd'];
+
 /** The names of the predefined scenarios. Without a name, the whole scenario is random. */
 export const MANAGED_SCENARIO_NAMES: readonly string[] = Object.keys(NAMED);
 
@@ -610,9 +644,10 @@ export function makeManagedScenario(random: SeededRandom, name: string | null): 
   const drawn = drawManagedScenario(random);
   if (name === null && random.stream('unfenced').chance(0.15)) return withoutFencing(drawn, random);
   const hasLaunchFaults = name === null && random.stream('launch').chance(0.15);
-  const scenario =
+  const narrowed =
     NAMED[name ?? '']?.(drawn, random.stream('named')) ??
     (hasLaunchFaults ? { ...drawn, hasLaunchFaults } : sometimesReplacing(drawn, random));
+  const scenario = VOLUME_SCENARIOS.includes(name) ? withVolume(narrowed, random.stream('volume')) : narrowed;
   const levels = random.stream('fencing levels');
   return levels.chance(SECOND_LEVEL_SHARES[name ?? ''] ?? 0) ? withSecondLevel(scenario, levels) : scenario;
 }

@@ -2,7 +2,7 @@
 
 import type { ClusterCommand } from '@nyx/crm/core';
 import type { SeededRandom } from '../../world/seeded-random.ts';
-import { type DocumentTerms, documentOf, nameOfNode, SERVICE } from '../world/documents.ts';
+import { DATA, type DocumentTerms, documentOf, nameOfNode, SERVICE } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import { drawSetting, fencesOnFailure, RARE_SETTINGS, type RareSetting } from '../world/rare-settings.ts';
@@ -165,9 +165,15 @@ export class Operators {
       this.#cluster.ask(host, { type: 'cleanup', resource: null, node: null });
     }
     // Whether a shape can run is known only for a cluster in which every node is available.
-    if (terms?.shape && Object.values(attributes).some(({ standby }) => standby)) {
+    // A replica in standby may have the only current data, and does not resynchronize.
+    if ((terms?.shape || terms?.volume) && Object.values(attributes).some(({ standby }) => standby)) {
       this.#releasedMs = queue.nowMs;
       this.#cluster.ask(host, { type: 'unstandby', nodes: 'all' });
+    }
+    // Nor does an unmanaged replica that is down.
+    if (terms?.volume && (terms.unmanaged === 'all' || terms.unmanaged.length > 0)) {
+      this.#releasedMs = queue.nowMs;
+      this.#cluster.ask(host, this.#configure({ ...terms, unmanaged: [], stickiness: this.#latest.stickiness + 1 }));
     }
     if (overrides.length === 0 && !hasTemporary) return;
     this.#releasedMs = queue.nowMs;
@@ -223,10 +229,12 @@ export class Operators {
 
   /** Returns the resource list with standalone resources randomly removed or restored. */
   #otherResources(random: SeededRandom): readonly string[] {
-    const { resources } = this.#latest;
+    const { resources, volume } = this.#latest;
     if (resources.length < this.#first.resources.length) return this.#first.resources;
-    if (resources.length <= 3) return resources;
-    const removed = random.pick(resources.slice(3));
+    // The service cannot mount a volume that has been removed.
+    const removable = resources.slice(3).filter((each) => !(volume && each === DATA));
+    if (removable.length === 0) return resources;
+    const removed = random.pick(removable);
     return resources.filter((each) => each !== removed);
   }
 

@@ -2,6 +2,7 @@
 import type { OperationInFlight } from '@nyx/crm/core';
 import type { SeededRandom } from '../../world/seeded-random.ts';
 import { isPdu } from '../world/documents.ts';
+import type { DrbdVolume } from '../world/drbd-volume.ts';
 import type { FenceRun, PowerQueryRun } from '../world/fence-devices.ts';
 import type { AgentRun } from '../world/host-agents.ts';
 import type { ClusterBehavior } from '../world/managed-cluster.ts';
@@ -15,6 +16,8 @@ export class RandomBehavior implements ClusterBehavior {
   isCalm = false;
   /** Nodes whose fence device is currently broken. */
   readonly brokenDevices = new Set<string>();
+  /** The DRBD volume that holds up the agents, if the cluster has one. */
+  volume: DrbdVolume | undefined;
   readonly #scenario: ManagedScenario;
   readonly #random: SeededRandom;
   readonly #ofPowerChecks: SeededRandom;
@@ -25,7 +28,11 @@ export class RandomBehavior implements ClusterBehavior {
     this.#ofPowerChecks = random.stream('power-checks');
   }
 
-  agent(_host: ManagedHost, { operation }: OperationInFlight): AgentRun {
+  agent(host: ManagedHost, operation: OperationInFlight): AgentRun {
+    return { ...this.#drawRun(operation), ...this.volume?.gateOf(host, operation) };
+  }
+
+  #drawRun({ operation }: OperationInFlight): AgentRun {
     const random = this.#random;
     const { agentMs, migrationMs = agentMs, inquiryMs, failProbability, hangProbability } = this.#scenario;
     const [low, high] = operation === 'migrate_to' ? migrationMs : agentMs;

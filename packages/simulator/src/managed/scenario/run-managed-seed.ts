@@ -16,6 +16,7 @@ import { SCENARIO_VERDICT_CHECKS, verdictCheckers } from '../checkers/true-verdi
 import { keepDamagingReporting } from '../world/corruption.ts';
 import { drawDifferingSettings, shareStateDisks } from '../world/differing-settings.ts';
 import { DATA, type DocumentTerms, documentOf, SERVICE_MEMBERS } from '../world/documents.ts';
+import { DrbdVolume } from '../world/drbd-volume.ts';
 import { ManagedCluster } from '../world/managed-cluster.ts';
 import { fencesOnFailure } from '../world/rare-settings.ts';
 import { acknowledgingOperators } from './acknowledging-operators.ts';
@@ -33,7 +34,6 @@ import { Procedures } from './procedures.ts';
 import { PromisedTakeovers } from './promised-takeovers.ts';
 import { RandomBehavior } from './random-behavior.ts';
 import { Replacements } from './replacements.ts';
-import { ReplicatedData } from './replicated-data.ts';
 import { DETECTION_SKEW_MS, ringScenario } from './ring-scenario.ts';
 import { ShapeAgents } from './shape-agents.ts';
 import { SingleFailures } from './single-failures.ts';
@@ -97,9 +97,10 @@ const appliesTo = (scenario: ManagedScenario, checker: ManagedChecker): boolean 
 const checkersOf = (
   cluster: ManagedCluster,
   { terms: { tickets, onFail, alertEvents, witness }, hasProcedures, hasAcknowledgments }: ManagedScenario,
-  behavior: RandomBehavior,
+  { volume }: RandomBehavior,
 ): readonly ManagedChecker[] => [
-  ...(witness === undefined ? [] : [...witnessCheckers(cluster), new ReplicatedData(cluster, () => behavior.isCalm)]),
+  ...(witness === undefined ? [] : witnessCheckers(cluster)),
+  ...(volume ? [volume] : []),
   ...(hasProcedures ? [new ProceduresNeverFence(cluster)] : []),
   ...(hasAcknowledgments ? verdictCheckers(cluster, SCENARIO_VERDICT_CHECKS) : []),
   ...(alertEvents ? [new RecipientsGetTheirEvents(cluster, alertEvents)] : []),
@@ -108,9 +109,10 @@ const checkersOf = (
 ];
 
 /** The availability checker does not evaluate tickets, conditions or capacities. With those, it tests only promises. */
-const watchedService = ({ settings, tickets, shape }: DocumentTerms): WatchedService => ({
+const watchedService = ({ settings, tickets, shape }: DocumentTerms, { volume }: RandomBehavior): WatchedService => ({
   resources: settings || tickets || shape ? [] : [DATA, ...SERVICE_MEMBERS],
   boundMs: AVAILABLE_WITHIN_MS,
+  ...(volume && { volume }),
 });
 
 function ringOf({ nodeCount, terms }: ManagedScenario): ReturnType<typeof ringScenario> {
@@ -139,6 +141,7 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
   const faults: ManagedFault[] = [];
   const say = (words: string): void => onTrace?.(`${(cluster.queue.nowMs / 1000).toFixed(3).padStart(9)} ${words}`);
   const cluster: ManagedCluster = new ManagedCluster(worldOf(scenario), behavior, random.stream('world'), say);
+  behavior.volume = scenario.terms.volume && new DrbdVolume(cluster, scenario.terms.volume);
   const isScripted =
     scenario.hasProcedures ||
     scenario.hasSingleFailures ||
@@ -151,7 +154,7 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
   const isWanted = (checker: ManagedChecker): boolean =>
     appliesTo(scenario, checker) && !except.some((word) => checker.property.includes(word));
   const writers = new WritingAgents(cluster, random.stream('attributes'));
-  const availability = new ServiceIsAvailable(cluster, watchedService(scenario.terms));
+  const availability = new ServiceIsAvailable(cluster, watchedService(scenario.terms, behavior));
   const promises = scenario.testsPromises
     ? [new PromisedTakeovers(cluster, availability, random.stream('promises'))]
     : [];

@@ -39,6 +39,13 @@ export interface LevelTerms {
   readonly powerTimeoutS?: { readonly bmc: number; readonly pdu: number };
 }
 
+export interface VolumeTerms {
+  /** True if the agent gives a promotion score to a disk that is only `Consistent`, as recommended with a witness. */
+  readonly promotesConsistent: boolean;
+  /** True if DRBD replicates over the cluster link, so that a partition also separates the replicas. */
+  readonly usesClusterLink?: boolean;
+}
+
 /** The configuration settings that simulated operators can change. */
 export interface DocumentTerms {
   /** The node IDs. */
@@ -50,6 +57,8 @@ export interface DocumentTerms {
   readonly hasSpareLink?: boolean;
   readonly hasClientProbe?: boolean;
   readonly resources: readonly string[];
+  /** Makes {@link DATA} a DRBD volume on the first two nodes. Otherwise it has no data, and any node can be promoted. */
+  readonly volume?: VolumeTerms;
   /** Generated resources and constraints, in addition to `resources`. */
   readonly shape?: Shape;
   readonly stickiness: number;
@@ -84,7 +93,7 @@ export const SERVICE = 'service';
 export const SERVICE_ADDRESS = 'http://10.1.0.200/';
 /** The members of the service group, in start order. */
 export const SERVICE_MEMBERS: readonly string[] = ['disk', 'address', 'web'];
-/** A promotable clone that runs on every node and is promoted on the node that runs the service. */
+/** A promotable clone that is promoted on the node that runs the service. */
 export const DATA = 'data';
 /** The maximum number of nodes on which each clone may run at once. Includes clone names used only in tests. */
 const CLONE_PLACES: Readonly<Record<string, number>> = {
@@ -128,8 +137,15 @@ export const agentOf = (resource: string): string => AGENTS[thingOf(resource)] ?
 const isUnmanaged = ({ unmanaged }: DocumentTerms, resource: string): boolean =>
   unmanaged !== 'all' && unmanaged.includes(resource);
 
-const parametersOf = ({ variants }: DocumentTerms, resource: string): Readonly<Record<string, string>> =>
-  variants[resource] === undefined ? {} : { variant: String(variants[resource]) };
+const parametersOf = ({ variants, volume }: DocumentTerms, resource: string): Readonly<Record<string, string>> => ({
+  ...(resource === DATA && volume && { drbd_resource: DATA }),
+  ...(resource === DATA && volume?.promotesConsistent && { adjust_master_score: '5 10 1000 10000' }),
+  ...(variants[resource] !== undefined && { variant: String(variants[resource]) }),
+});
+
+/** Returns the IDs of the nodes that can run {@link DATA} and the service. */
+export const serviceNodes = ({ nodes, volume }: DocumentTerms): readonly number[] =>
+  volume ? nodes.slice(0, 2) : nodes;
 
 const LOCAL_PARAMETERS = { where: 'here' };
 
@@ -196,12 +212,15 @@ function resourceLine(terms: DocumentTerms, resource: string): string {
   const single = SERVICE_MEMBERS.includes(resource) ? '' : more(terms, 'singles');
   if (resource !== DATA)
     return `${resource}: { ${primitive}${local}${meta}${live}${more(terms, 'primitives')}${single} }`;
-  return `${resource}: { promotable: { notify: true${more(terms, 'promotable')} }, primitive: { ${primitive} }${meta} }`;
+  const instances = terms.volume ? ', instances: 2' : '';
+  return `${resource}: { promotable: { notify: true${instances}${more(terms, 'promotable')} }, primitive: { ${primitive} }${meta} }`;
 }
 
-/** Constraints that let the disk be promoted on any node and make the service follow the promoted instance. */
-const dataConstraints = (nodes: readonly number[], hasService: boolean): readonly string[] => [
-  ...nodes.map((id) => `  - { locate: promoted ${DATA}, prefer: ${nameOfNode(id)} }`),
+/** Constraints that place the disk and make the service follow it. The agent of a volume sets the promotion scores itself. */
+const dataConstraints = ({ nodes, volume }: DocumentTerms, hasService: boolean): readonly string[] => [
+  ...(volume
+    ? nodes.slice(2).map((id) => `  - { locate: ${DATA}, avoid: ${nameOfNode(id)}, score: must }`)
+    : nodes.map((id) => `  - { locate: promoted ${DATA}, prefer: ${nameOfNode(id)} }`)),
   ...(hasService
     ? [`  - { colocate: ${SERVICE}, with: promoted ${DATA} }`, `  - { order: [promote ${DATA}, ${SERVICE}] }`]
     : []),
@@ -260,7 +279,7 @@ export function documentOf(terms: DocumentTerms): string {
     ...nodes.flatMap((id) => settingsAt(terms, 'more devices').map((device) => `  ${forNode(id, device)}`)),
   ];
   const constraints = [
-    ...(resources.includes(DATA) ? dataConstraints(nodes, members.length > 0) : []),
+    ...(resources.includes(DATA) ? dataConstraints(terms, members.length > 0) : []),
     ...settingsAt(terms, 'constraints').map((constraint) => `  - ${constraint}`),
     ...(terms.shape?.constraints ?? []).map((constraint) => `  - ${constraint}`),
     ...(terms.tickets ?? []).map((need) => `  - ${ticketConstraint(need)}`),

@@ -10,7 +10,7 @@ import { replicatedDisks } from '@nyx/config';
 import { findAttribute, type OperationInFlight, reviewClaim } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import { type ManagedChecker, type OperatorRequest, refusalOf } from '../checkers/checker.ts';
-import { DATA } from './documents.ts';
+import { DATA, type VolumeTerms } from './documents.ts';
 import type { AgentEnding, AgentRun } from './host-agents.ts';
 import type { ManagedCluster } from './managed-cluster.ts';
 import type { ManagedHost } from './managed-host.ts';
@@ -44,7 +44,7 @@ export class DrbdVolume implements ManagedChecker {
   isLinkBroken = false;
   readonly #cluster: ManagedCluster;
   readonly #replicas: Map<ManagedHost, Replica>;
-  readonly #promotesConsistent: boolean;
+  readonly #terms: VolumeTerms;
   /** The host that has written alone, until its peer has resynchronized. */
   #ahead: ManagedHost | null = null;
   /** The host whose metadata says that its disk is outdated. */
@@ -54,15 +54,23 @@ export class DrbdVolume implements ManagedChecker {
   readonly #reports = new WeakMap<ManagerProcess, string>();
   #writes = 0;
 
-  /** The first two hosts have the replicas. `promotesConsistent` is the `adjust_master_score` of a cluster with a witness. */
-  constructor(cluster: ManagedCluster, promotesConsistent: boolean) {
+  /** The first two hosts have the replicas. */
+  constructor(cluster: ManagedCluster, terms: VolumeTerms) {
     this.#cluster = cluster;
     this.#replicas = new Map(cluster.hosts.slice(0, 2).map((host) => [host, new Replica()]));
-    this.#promotesConsistent = promotesConsistent;
+    this.#terms = terms;
+  }
+
+  get #isLinkUp(): boolean {
+    const { queue, ring } = this.#cluster;
+    const hosts = [...this.#replicas.keys()];
+    if (this.isLinkBroken || hosts.some(({ frozenUntilMs }) => frozenUntilMs > queue.nowMs)) return false;
+    if (!this.#terms.usesClusterLink) return true;
+    return hosts.every((from) => hosts.every((to) => from === to || ring.network.passes(from.id, to.id)));
   }
 
   get #isConnected(): boolean {
-    return !this.isLinkBroken && [...this.#replicas.values()].every(({ disk }) => disk !== null);
+    return this.#isLinkUp && [...this.#replicas.values()].every(({ disk }) => disk !== null);
   }
 
   #peerOf(host: ManagedHost): ManagedHost | undefined {
@@ -71,6 +79,11 @@ export class DrbdVolume implements ManagedChecker {
 
   #mayWrite(host: ManagedHost): boolean {
     return this.#isConnected || this.#ahead === host;
+  }
+
+  /** True if the resource is the volume and is mounted on the host. The kernel does not let it go down then. */
+  isHeldOpen({ agents }: ManagedHost, resource: string): boolean {
+    return thingOf(resource) === DATA && agents?.active.has(MOUNT) === true;
   }
 
   isFrozen(host: ManagedHost): boolean {
@@ -85,10 +98,10 @@ export class DrbdVolume implements ManagedChecker {
     const replica = this.#replicas.get(host);
     const peer = this.#peerOf(host);
     if (!replica || !peer) return false;
-    const canConnect = !this.isLinkBroken && present.includes(peer) && (peer.canLaunch || this.#isConnected);
+    const canConnect = this.#isLinkUp && present.includes(peer) && (peer.canLaunch || this.#isConnected);
     // Only its holder releases a claim, and the other host cannot know whether the holder has written under it.
     if (this.#ahead === peer || claimantOn(host) === peer.name) return canConnect && peer.isFit;
-    return canConnect || replica.wasUpToDate || this.#ahead === host || this.#promotesConsistent;
+    return canConnect || replica.wasUpToDate || this.#ahead === host || this.#terms.promotesConsistent;
   }
 
   /**
@@ -98,7 +111,7 @@ export class DrbdVolume implements ManagedChecker {
   gateOf(host: ManagedHost, { resource, operation }: OperationInFlight): Pick<AgentRun, 'gate'> {
     const thing = thingOf(resource);
     if (thing === DATA && (operation === 'demote' || operation === 'stop'))
-      return { gate: () => (host.agents?.active.has(MOUNT) ? 'closed' : 'open') };
+      return { gate: () => (this.isHeldOpen(host, resource) ? 'closed' : 'open') };
     if (thing === MOUNT && operation === 'start' && !host.agents?.promoted.has(DATA)) return { gate: () => 'fails' };
     if (thing === DATA && operation === 'promote') {
       // The agent keeps trying with an up-to-date disk, and gives up with any other once the handler has failed.
@@ -233,7 +246,7 @@ export class DrbdVolume implements ManagedChecker {
       UpToDate: this.#isConnected || agents?.promoted.has(DATA) ? '10000' : '1000',
       Inconsistent: this.#isConnected ? '10' : null,
       Outdated: null,
-      Consistent: this.#promotesConsistent ? '5' : null,
+      Consistent: this.#terms.promotesConsistent ? '5' : null,
     };
     const value = replica.disk && scores[replica.disk];
     const change = {
