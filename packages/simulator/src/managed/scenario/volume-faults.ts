@@ -1,5 +1,6 @@
 /** The faults that only a cluster with a DRBD volume has: a broken replication link, and sick hosts. */
 import type { SeededRandom } from '../../world/seeded-random.ts';
+import { DATA } from '../world/documents.ts';
 import type { DrbdVolume } from '../world/drbd-volume.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import { SICKNESSES } from '../world/sicknesses.ts';
@@ -20,6 +21,7 @@ export class VolumeFaults {
   strike(name: (typeof VOLUME_FAULTS)[number], random: SeededRandom): string {
     const durationMs = random.pick([1500, 8000, 25_000]) * (0.7 + 0.6 * random.unit());
     if (name === 'cutReplication') {
+      if (random.chance(0.4)) this.#cluster.queue.after(durationMs / 6, () => this.#losePrimary());
       return this.#inject('the replication link is broken', durationMs, (isBroken) => {
         this.#volume.isLinkBroken = isBroken;
       });
@@ -31,6 +33,12 @@ export class VolumeFaults {
 
   repairAll(): void {
     for (const repair of this.#repairs) repair();
+  }
+
+  /** Independent faults rarely leave a survivor whose disk is stale, but still says that it is up to date. */
+  #losePrimary(): void {
+    const primary = this.#cluster.hosts.find(({ agents }) => agents?.promoted.has(DATA));
+    if (primary && this.#volume.isLinkBroken) this.#cluster.cutPower(primary, 'injected fault');
   }
 
   #inject(words: string, durationMs: number, setFaulty: (isFaulty: boolean) => void): string {
