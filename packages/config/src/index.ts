@@ -54,6 +54,7 @@ export type {
 export { SCORE_INFINITY } from './model/cluster-configuration.ts';
 export { dataResources } from './model/data-resources.ts';
 export {
+  DEFAULT_FAILURE_TIMEOUT_MS,
   DEFAULT_KEY_FILE,
   DEFAULTS,
   FENCE_TIMEOUT_MS,
@@ -66,6 +67,7 @@ export {
   WATCHDOG_TIMEOUT_MS,
 } from './model/defaults.ts';
 export {
+  conditionalSettings,
   managesSomething,
   type PlacedPrimitive,
   placedPrimitive,

@@ -23,6 +23,7 @@ import type { ConsequenceOf, Environment } from './replicated/apply/context.ts';
 import type { TimerEffect } from './replicated/machines/machine.ts';
 import type { AgentRecommendations, ReplicatedCopy } from './replicated/messages/agent-messages.ts';
 import type { AttributeChange, MessageBody, MessageOf } from './replicated/messages/messages.ts';
+import type { Moment } from './replicated/messages/moment.ts';
 import type { ArmedWatchdog } from './replicated/messages/witness-messages.ts';
 import type { Membership } from './replicated/replica.ts';
 import type { ReportingFailure } from './replicated/reporting/guard.ts';
@@ -109,8 +110,8 @@ export type InputBody =
       /** Milliseconds since the last response of each newly lost node, if the shell knows it. */
       readonly silentMs: Readonly<Record<string, number>>;
     }
-  /** The next message in the agreed order. `sentEpochMs` is the sender's wall-clock time. */
-  | { readonly type: 'message'; readonly sender: GroupMember; readonly sentEpochMs: number; readonly body: MessageBody }
+  /** The next message in the agreed order. */
+  | { readonly type: 'message'; readonly sender: GroupMember; readonly sent: Moment; readonly body: MessageBody }
   /** A member sent a message that this release cannot decode. */
   | { readonly type: 'unreadable-message'; readonly node: number; readonly reason: string }
   /** A message of the step that has just ended is invalid or too large, and was not sent. */

@@ -18,6 +18,7 @@ import { Alerting } from './member/alerts/alerting.ts';
 import { Bootstrapper } from './member/bootstrapper.ts';
 import { Checkpoint } from './member/checkpoint/checkpoint.ts';
 import { WriteHold } from './member/checkpoint/write-hold.ts';
+import { ClusterClock } from './member/cluster-clock.ts';
 import { DiskHandler, requestSecretCheck } from './member/disk-handler.ts';
 import { type DryRunBasis, dryRunBasisOf } from './member/dry-run.ts';
 import { FitnessTests } from './member/fitness-tests.ts';
@@ -80,6 +81,7 @@ export class ManagerCore {
   #reportedSeq: number;
   #nowMs = 0;
   #epochMs = 0;
+  readonly #clock = new ClusterClock();
   #effects: Effects = noEffects();
 
   constructor(options: ManagerCoreOptions) {
@@ -112,7 +114,7 @@ export class ManagerCore {
       disk: this.#disk,
       isGivingUp: () => this.#isGivingUp,
       isImpaired: () => this.#impairment !== null,
-      step: () => ({ nowMs: this.#nowMs, epochMs: this.#epochMs, effects: this.#effects }),
+      step: () => ({ nowMs: this.#nowMs, clusterMs: this.clusterMs, effects: this.#effects }),
     });
     this.#shutdown = new Shutdown({
       self: options.self.name,
@@ -185,7 +187,7 @@ export class ManagerCore {
   /** A manager that resumes has missed the announcements, so it takes their deadlines from the state. */
   #noteAnnouncedRestarts(): void {
     for (const { name: node, incarnation, backByMs } of this.#replica.state.nodes) {
-      const restart = { type: 'restart-announced', node, incarnation, withinMs: backByMs - this.#epochMs } as const;
+      const restart = { type: 'restart-announced', node, incarnation, withinMs: backByMs - this.clusterMs } as const;
       if (restart.withinMs > 0) this.#controller.fencing.noteRestart(restart, this.#nowMs);
     }
   }
@@ -195,6 +197,11 @@ export class ManagerCore {
     this.#disk.writeHeld(this.#replica, this.#effects);
     // The hold now lasts until the peer is fenced, which may take any time.
     if (this.#writeHold.awaitedPeer()?.condition === 'lost') this.#submissions.noteMemberLost(this.#effects);
+  }
+
+  /** The cluster time at the last input. */
+  get clusterMs(): number {
+    return this.#clock.read(this.state, this.#nowMs);
   }
 
   get #impairment(): string | null {
@@ -225,7 +232,7 @@ export class ManagerCore {
       case 'group':
         return this.#takeGroup(input);
       case 'message':
-        this.#takeMessage({ sender: input.sender, epochMs: input.sentEpochMs, body: input.body });
+        this.#takeMessage({ sender: input.sender, ...input.sent, body: input.body });
         return this.#repair.takeMessage(input.body, this.#isDc(), this.#nowMs, this.#effects);
       case 'persisted':
         return this.#reports.takeWritten(input.token, null, this.#effects);
@@ -513,6 +520,7 @@ export class ManagerCore {
       configuration,
       partitionRole,
       epochMs: this.#epochMs,
+      clusterMs: this.clusterMs,
       quorate: this.quorate,
       isRecovered: this.#isRecovered,
       ready: inSync && isNodeOnline(state, this.#options.self.name),
@@ -599,6 +607,7 @@ export class ManagerCore {
     return {
       ...this.#options,
       epochMs: this.#epochMs,
+      clusterMs: this.clusterMs,
       model: () => this.schedulerModel(),
       inGracePeriod: this.#inGracePeriod(),
       unresponsive: this.#ring.unresponsive,
@@ -614,9 +623,9 @@ export class ManagerCore {
 
   /** The scheduler's model of the cluster, or `null` while this member does not have the current state. */
   schedulerModel(): ClusterModel | null {
-    const { state, configuration, inSync } = this.#replica;
+    const { configuration, inSync } = this.#replica;
     if (configuration === null || !inSync) return null;
-    return forAnyReader(() => clusterModel({ state, configuration, epochMs: this.#epochMs, quorate: this.quorate }));
+    return forAnyReader(() => clusterModel({ ...this.#memberView(), configuration }));
   }
 
   /** The input for a dry run of a command. */

@@ -3,6 +3,6 @@ caught-by: --cluster --seeds 2 --from 1
 edits:
   - file: packages/crm/src/manager-core.ts
     find: |
-      epochMs: input.sentEpochMs
+      ...input.sent
     replace: |
-      epochMs: input.epochMs
+      ...input.sent, epochMs: input.epochMs

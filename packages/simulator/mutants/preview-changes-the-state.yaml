@@ -3,6 +3,6 @@ caught-by: --matrix procedures --cell cleanup/bmc/alone/none
 edits:
   - file: packages/crm/src/member/dry-run.ts
     find: |
-      return { ...condition, state: withLatestEvents(state, 0), partitionRole, members, sender, ...clock };
+      ...withLatestEvents(context.state, 0)
     replace: |
-      return { ...condition, state: Object.assign(state, withLatestEvents(state, 0)), partitionRole, members, sender, ...clock };
+      ...Object.assign(context.state, withLatestEvents(context.state, 0))

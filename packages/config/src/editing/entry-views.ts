@@ -5,7 +5,7 @@ import { readValue } from '../document/edit-document.ts';
 import { Redactor, redactDocument } from '../document/redactor.ts';
 import { defaultsValues } from '../document/to-document.ts';
 import type { AlertRecipient } from '../model/cluster-configuration.ts';
-import { alertEvents, DEFAULTS } from '../model/defaults.ts';
+import { alertEvents, DEFAULT_FAILURE_TIMEOUT_MS, DEFAULTS } from '../model/defaults.ts';
 import { secretsNamed } from '../read-configuration.ts';
 import { SETTINGS } from '../schema/document-schema.ts';
 import { formatConstraint } from './constraint-syntax.ts';
@@ -69,7 +69,7 @@ export function alertSummaries(document: string) {
 /** Returns every key of the section with its value as text. The value is `null` if it is derived from other settings. */
 export function sectionSettings(document: string, section: 'defaults' | 'options') {
   const configured = flattened(below(readValue(document), section));
-  const builtIn = flattened(defaultsValues(DEFAULTS)[section]);
+  const builtIn = flattened(defaultsValues({ ...DEFAULTS, failureTimeoutMs: DEFAULT_FAILURE_TIMEOUT_MS })[section]);
   return [...new Set([...SETTINGS[section], ...Object.keys(configured)])]
     .filter((key) => key !== 'when')
     .map((key) => ({ key, value: configured[key] ?? builtIn[key] ?? null, configured: key in configured }));

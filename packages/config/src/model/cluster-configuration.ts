@@ -164,8 +164,8 @@ export interface ResourceMeta {
   readonly stickiness: number;
   /** The number of failures on a node after which the resource moves away. `null` means never. */
   readonly migrationThreshold: number | null;
-  /** How long after the last failure the fail count expires. `null` means never. */
-  readonly failureTimeoutMs: number | null;
+  /** How long after the last failure the fail count expires. `null` means never. Only `default` is ever suspended. */
+  readonly failureTimeoutMs: number | null | 'default';
   /** `Unpromoted` keeps a promotable resource running without promoting it. */
   readonly targetRole: 'Started' | 'Unpromoted' | 'Stopped';
   /** If false, the resource is monitored but never started or stopped. */

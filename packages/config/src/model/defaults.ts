@@ -11,14 +11,16 @@ import {
   SCORE_INFINITY,
 } from './cluster-configuration.ts';
 
+/** Failures expire, because three failures in a year are no reason to move a resource. */
+export const DEFAULT_FAILURE_TIMEOUT_MS = 3_600_000;
+
 export const META_DEFAULTS: ResourceMeta = {
   priority: 0,
   // The default stickiness exceeds the default location preference (50), so that a preference alone never moves a
   // running service and interrupts it.
   stickiness: 100,
   migrationThreshold: 3,
-  // Let failures expire: three failures in a year are no reason to move a resource.
-  failureTimeoutMs: 3_600_000,
+  failureTimeoutMs: 'default',
   retry: null,
   targetRole: 'Started',
   isManaged: true,

@@ -68,10 +68,11 @@ const META_OPTIONS = {
   failureTimeoutMs: option('failureTimeoutMs', {
     key: 'failure-timeout',
     schema: Type.Union([Duration('', SECOND, 49 * DAY), Type.Literal('never')], {
-      description: 'How long after the last failure the fail count expires. Default: 1h.',
+      description:
+        'How long after the last failure the fail count expires. Default: 1h, which is suspended while failures keep the resource stopped.',
     }),
     read: (value) => (value === 'never' ? null : milliseconds(value)),
-    write: (value) => (value === null ? 'never' : formatDuration(value)),
+    write: (value) => (value === 'default' ? null : value === null ? 'never' : formatDuration(value)),
     when: 'allowed',
   }),
   retry: option('retry', {

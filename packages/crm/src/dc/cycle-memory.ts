@@ -24,6 +24,7 @@ export interface ControllerView extends FencingView, Pick<IncidentView, 'problem
   /** The role of this partition, which determines what it may do. */
   readonly partitionRole: PartitionRole;
   readonly epochMs: number;
+  readonly clusterMs: number;
   readonly quorate: boolean;
   /** Whether a member's state is inconsistent. See `member/freeze.ts`. */
   readonly isFrozen: boolean;

@@ -92,6 +92,7 @@ export const OUTAGE = { is: 'down', causeSeq: null, isSudden: true, isUncertain:
 
 export interface ServiceView extends ConfiguredState {
   readonly epochMs: number;
+  readonly clusterMs: number;
   readonly partitionRole: PartitionRole;
   /** Without fencing, the lost nodes whose resources are not taken over yet. The DC plans only when there are none. */
   readonly inGracePeriod?: readonly string[];
@@ -423,7 +424,7 @@ function assessMember(
   const places = (mustBePromoted ? activity?.promotedOn : activity?.activeOn) ?? [];
   // Maintenance mode pauses monitors, but the loss of a node is still detected.
   const lost = state.nodes.filter(
-    (node) => node.condition === 'lost' && !isRestartingInPlace(node, configuration.fencing.enabled, view.epochMs),
+    (node) => node.condition === 'lost' && !isRestartingInPlace(node, configuration.fencing.enabled, view.clusterMs),
   );
   const isLost = places.length > 0 && places.every((place) => lost.some(({ name }) => name === place));
   if (!isLost && [null, ...places].some((place) => maintenanceOf(overrides, placed, place)))
@@ -448,7 +449,7 @@ const isUnmonitored = (health: ServiceHealth): boolean => health.is === 'unknown
 
 /** Returns an outage if the primitive is a floating address on a node that clients cannot reach, or else `null`. */
 function unreachableAddressOutage(
-  { state, configuration, epochMs }: ServiceView,
+  { state, configuration, clusterMs }: ServiceView,
   { primitive }: PlacedPrimitive,
   node: string,
 ): ServiceHealth | null {
@@ -457,7 +458,7 @@ function unreachableAddressOutage(
   if (floatingAddresses(configuration, [primitive.id]).length === 0) return null;
   const causeSeq = entriesOfKind(state, 'network').findLast((entry) => entry.node === node)?.seq ?? null;
   const cause: OutageCause = { type: 'unreachable', node, reason: networkFailure.reason };
-  return { ...OUTAGE, node, causeSeq, lastUpAgoMs: epochMs - networkFailure.sinceMs, cause };
+  return { ...OUTAGE, node, causeSeq, lastUpAgoMs: clusterMs - networkFailure.sinceMs, cause };
 }
 
 /** Returns the health of a member that has failed or is not running on any online node. */
@@ -467,14 +468,14 @@ function assessDownMember(
   activity: PrimitiveActivity | undefined,
   mustBePromoted: boolean,
 ): ServiceHealth {
-  const { state, configuration, epochMs, inGracePeriod = [] } = view;
+  const { state, configuration, clusterMs, inGracePeriod = [] } = view;
   const names = namesInState(configuration, placed);
   const mayRunThere = ({ name }: NodeRecord): boolean => names.some((each) => mayRunAt(state, each, name));
   const mayHaveWon = (node: NodeRecord): boolean => node.condition === 'lost' && peerWaitOf(view, node) === 'witness';
   const silent = state.nodes.filter((node) => !isOnline(node) && (mayRunThere(node) || mayHaveWon(node)));
   const lost = silent.find(({ condition }) => condition === 'lost');
   // Resources keep running during an announced restart, and while a node's manager is briefly down.
-  if (silent.some((node) => node !== lost || isRestartingInPlace(node, configuration.fencing.enabled, epochMs)))
+  if (silent.some((node) => node !== lost || isRestartingInPlace(node, configuration.fencing.enabled, clusterMs)))
     return { is: 'unknown' };
   const isFailed = activity?.instances.some(({ failure }) => failure !== null && !failure.ignored) ?? false;
   const unprobed = state.nodes.filter(

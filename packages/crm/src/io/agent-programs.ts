@@ -24,11 +24,10 @@ type Written = Effects['attributesWritten'][number];
 export interface AgentProgramsParts {
   readonly self: ProgramCluster['self'];
   readonly cluster: string;
-  readonly core: Pick<ManagerCore, 'configuration' | 'schedulerModel' | 'state'>;
+  readonly core: Pick<ManagerCore, 'clusterMs' | 'configuration' | 'schedulerModel' | 'state'>;
   readonly service: Pick<ClusterService, 'submit' | 'simulate' | 'eventsAfter' | 'onEvent' | 'onStatus'>;
   readonly promotionClaims: Pick<PromotionClaims, 'forHandler'>;
   readonly feed: (input: InputBody) => void;
-  readonly epochMs: () => number;
 }
 
 /**
@@ -171,10 +170,10 @@ export class AgentPrograms {
   }
 
   async #fence(node: string, toleranceMs: number): Promise<void> {
-    const { service, core, epochMs } = this.#parts;
+    const { service, core } = this.#parts;
     const fencedMs = (): number => findNode(core.state, node)?.fencedMs ?? -Infinity;
     const before = fencedMs();
-    if (toleranceMs > 0 && epochMs() - before < toleranceMs) return;
+    if (toleranceMs > 0 && core.clusterMs - before < toleranceMs) return;
     const end = Promise.withResolvers<boolean>();
     const stopListening = service.onStatus(() => {
       if (fencedMs() > before) end.resolve(true);

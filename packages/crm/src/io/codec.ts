@@ -9,6 +9,7 @@ import { MESSAGE_BYTES_MAX } from '@nyx/membership/client';
 import { Compile, type Validator } from 'typebox/compile';
 import { Value } from 'typebox/value';
 import { MESSAGE_SCHEMAS, type MessageBody, type MessageType } from '../replicated/messages/messages.ts';
+import type { Moment } from '../replicated/messages/moment.ts';
 import { withoutUnknownFields } from '../schema-parts.ts';
 
 /**
@@ -18,18 +19,24 @@ import { withoutUnknownFields } from '../schema-parts.ts';
 export const MESSAGE_FORMAT = 4;
 
 /** The frame defined in `proto/manager.proto`, where its fields are documented. */
-export const ManagerFrame = message({ format: [1, uint32], kind: [2, string], epochMs: [3, double], body: [4, bytes] });
+export const ManagerFrame = message({
+  format: [1, uint32],
+  kind: [2, string],
+  epochMs: [3, double],
+  body: [4, bytes],
+  clusterMs: [5, double],
+});
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder('utf-8', { fatal: true });
 
-export function encodeManagerMessage(body: MessageBody, epochMs: number): Uint8Array {
+export function encodeManagerMessage(body: MessageBody, sent: Moment): Uint8Array {
   const text = encoder.encode(JSON.stringify(body));
-  return ManagerFrame.encode({ format: MESSAGE_FORMAT, kind: body.type, epochMs, body: text });
+  return ManagerFrame.encode({ format: MESSAGE_FORMAT, kind: body.type, ...sent, body: text });
 }
 
 export type Decoded =
-  | { readonly ok: true; readonly body: MessageBody; readonly epochMs: number }
+  | { readonly ok: true; readonly body: MessageBody; readonly sent: Moment }
   | { readonly ok: false; readonly reason: string };
 
 const validators = new Map<MessageType, Validator>();
@@ -71,7 +78,9 @@ export function decodeMessage(payload: Uint8Array): Decoded {
       };
     }
     if (!isKind(frame.kind)) return { ok: false, reason: `unknown message kind ${JSON.stringify(frame.kind)}` };
-    if (!Number.isFinite(frame.epochMs)) return { ok: false, reason: 'the message timestamp is not a finite number' };
+    const sent = { epochMs: frame.epochMs, clusterMs: frame.clusterMs };
+    if (!Object.values(sent).every(Number.isFinite))
+      return { ok: false, reason: 'the message timestamp is not a finite number' };
     let body: unknown = JSON.parse(decoder.decode(frame.body));
     const validator = validatorOf(frame.kind);
     // Parts of messages are copied into the state, which an unknown field would make unreadable.
@@ -87,7 +96,7 @@ export function decodeMessage(payload: Uint8Array): Decoded {
         reason: `a ${frame.kind} message is malformed at ${first?.instancePath || 'its root'}: ${first?.message ?? 'no match'}`,
       };
     }
-    return { ok: true, body: body as MessageBody, epochMs: frame.epochMs };
+    return { ok: true, body: body as MessageBody, sent };
   } catch (error) {
     return {
       ok: false,

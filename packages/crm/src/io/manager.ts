@@ -195,7 +195,7 @@ class Manager implements RunningManager {
       options.ring,
       feed,
       (id) => nameOfId(id, this.#core.configuration, roster),
-      () => options.wallClock.epochMs(),
+      () => ({ epochMs: options.wallClock.epochMs(), clusterMs: this.#core.clusterMs }),
       options.log,
       async () => feed({ type: 'network-failure', failure: await options.network.impairment() }),
     );
@@ -212,7 +212,6 @@ class Manager implements RunningManager {
       service: this,
       promotionClaims: this.#promotionClaims,
       feed,
-      epochMs: () => options.wallClock.epochMs(),
     });
     this.#queryWorker = new QueryWorker(options.queryWorkerProgram);
     this.#localFile = new LocalFile({

@@ -9,6 +9,7 @@ import { type Incarnation, type Log, type NodeId, type NyxErrorCode, within } fr
 import type { GroupConfiguration, GroupHandle, GroupMember, RingClient, RingStatus } from '@nyx/membership/client';
 import type { InputBody } from '../effects.ts';
 import { deliveryOf, type MessageBody } from '../replicated/messages/messages.ts';
+import type { Moment } from '../replicated/messages/moment.ts';
 import { isRingViewCurrent } from '../status/local-services.ts';
 import { decodeMessage, encodeManagerMessage, sendingError } from './codec.ts';
 
@@ -38,7 +39,7 @@ export class RingSession {
   readonly #feed: (input: InputBody) => void;
   readonly #log: Log;
   readonly #nameOf: (id: number) => string;
-  readonly #epochMs: () => number;
+  readonly #now: () => Moment;
   readonly #beforeLoss: () => Promise<void>;
   #group: GroupHandle | null = null;
   #sending: Promise<void> = Promise.resolve();
@@ -53,7 +54,7 @@ export class RingSession {
     ring: RingClient,
     feed: (input: InputBody) => void,
     nameOf: (id: number) => string,
-    epochMs: () => number,
+    now: () => Moment,
     log: Log,
     /** Runs before a lost node is reported, to collect information that the core needs by then. */
     beforeLoss: () => Promise<void>,
@@ -61,7 +62,7 @@ export class RingSession {
     this.#ring = ring;
     this.#feed = feed;
     this.#nameOf = nameOf;
-    this.#epochMs = epochMs;
+    this.#now = now;
     this.#log = log;
     this.#beforeLoss = beforeLoss;
   }
@@ -144,7 +145,7 @@ export class RingSession {
   #takeMessage(sender: GroupMember, payload: Uint8Array): void {
     const decoded = decodeMessage(payload);
     if (decoded.ok) {
-      this.#feed({ type: 'message', sender, sentEpochMs: decoded.epochMs, body: decoded.body });
+      this.#feed({ type: 'message', sender, sent: decoded.sent, body: decoded.body });
       return;
     }
     this.#log.log('error', "dropped an invalid message from a node's cluster manager", {
@@ -162,7 +163,7 @@ export class RingSession {
   send(body: MessageBody): InputBody | null {
     const group = this.#group;
     if (!group) return null;
-    const payload = encodeManagerMessage(body, this.#epochMs());
+    const payload = encodeManagerMessage(body, this.#now());
     const reason = sendingError(body.type, payload);
     if (reason !== null) return { type: 'unsent', body, reason };
     this.#sending = this.#sending

@@ -37,7 +37,7 @@ import { type Prediction, predictedPlans } from './predicted-plans.ts';
 import { refusalBeforeSending, type SubmissionView } from './submissions.ts';
 
 /** What a member knows about itself when it decides whether to send a command. */
-interface MemberCondition extends Pick<SubmissionView, 'quorate' | 'ready' | 'reason' | 'isRecovered'> {
+interface MemberCondition extends Pick<SubmissionView, 'quorate' | 'ready' | 'reason' | 'isRecovered' | 'clusterMs'> {
   /** The members are waiting for absent nodes before they agree on a state. */
   readonly isWaiting: boolean;
   readonly frozenBy: readonly Warning[] | null;
@@ -53,11 +53,12 @@ export interface DryRunBasis
 
 /** Omits the event log, which is the largest part of the state and is not needed for a dry run. */
 export function dryRunBasisOf(context: ApplyContext, member: MemberCondition): DryRunBasis {
-  const { state, partitionRole, members, sender } = context;
+  const { partitionRole, members, sender } = context;
   const { by: _, ...clock } = context.writer;
-  const { quorate, ready, reason, isRecovered, isWaiting, frozenBy } = member;
-  const condition = { quorate, ready, reason, isRecovered, isWaiting, frozenBy };
-  return { ...condition, state: withLatestEvents(state, 0), partitionRole, members, sender, ...clock };
+  const { quorate, ready, reason, isRecovered, isWaiting, frozenBy, clusterMs } = member;
+  const condition = { quorate, ready, reason, isRecovered, isWaiting, frozenBy, clusterMs };
+  const state = { ...withLatestEvents(context.state, 0), clusterMs };
+  return { ...condition, state, partitionRole, members, sender, ...clock };
 }
 
 function contextOf(basis: DryRunBasis, environment: Environment) {

@@ -42,6 +42,7 @@ import { targetRefusal, unfitRefusal } from './unfit-refusals.ts';
 
 export interface SubmissionView extends Partition {
   readonly epochMs: number;
+  readonly clusterMs: number;
   readonly quorate: boolean;
   /** An operator has forced the members to continue regardless of votes; see {@link Replica.isRecovered}. */
   readonly isRecovered: boolean;
@@ -85,7 +86,7 @@ export function refusalBeforeSending(view: SubmissionView, command: ClusterComma
     return serviceStop(configured, names, (outcome) => t`${outcome} with ${listed(names)} in standby`);
   }
   if (command.type === 'leave' && !command.stopServices)
-    return peerRestartRefusal(view.state, self, view.epochMs) ?? leaveRefusal(configured, self);
+    return peerRestartRefusal(view.state, self, view.clusterMs) ?? leaveRefusal(configured, self);
   if (command.type === 'acknowledge')
     return acknowledgmentRefusal(guarded(view.state, 'listing the problems', view.problems) ?? [], command.id);
   if (command.type === 'move') return moveRefusal(configured, command.resource, command.node);

@@ -39,6 +39,7 @@ import { Integrity } from './integrity.ts';
 import { summarizeAccess } from './merge-revocations.ts';
 import type { Envelope, MessageOf, OrderedBody, Snapshot, Summary } from './messages/messages.ts';
 import { isNote } from './messages/messages.ts';
+import type { Moment } from './messages/moment.ts';
 import { recordDueAlerts, replySeq, writeEntry } from './reporting/record.ts';
 import { summarizeReporting } from './reporting/summary.ts';
 import { canBeFabricFenced } from './rules/access.ts';
@@ -115,7 +116,7 @@ export class Replica {
   #groupChange = 0;
   /** The reason why each member has left the group since the last agreement, by node name. */
   readonly departures = new Map<string, GroupLeaveReason>();
-  readonly #summaryTimes = new Map<number, number>();
+  readonly #summaryTimes = new Map<number, Moment>();
   readonly #self: Membership;
   readonly #environment: Environment;
 
@@ -320,7 +321,7 @@ export class Replica {
   takeMessage(envelope: Envelope): void {
     const { body, sender } = envelope;
     if (isNote(body)) return;
-    if (body.type === 'summary') this.#takeSummaryOf(sender.node, envelope.epochMs, body);
+    if (body.type === 'summary') this.#takeSummaryOf(sender.node, envelope, body);
     else if (body.type === 'snapshot') this.#takeSnapshotPart(body);
     else if (body.type === 'continue') this.#stopWaiting(body, envelope);
     else if (this.inSync) this.#apply({ ...envelope, body });
@@ -334,8 +335,16 @@ export class Replica {
     const context = this.context(sender);
     if (body.type !== 'digest') {
       this.integrity.noteApplied();
+      this.#advanceTime(sender.name, envelope);
       this.#change(`applying a ${body.type} message`, () => this.#applyBody(context, sender, body));
     } else if (isAdmitted(context, body)) this.integrity.compare(this.state, sender.name, body);
+  }
+
+  #advanceTime(sender: string, { body, clusterMs }: Envelope<OrderedBody>): void {
+    // These may not count as a revision, and replicas with the same revision must be equal.
+    if (body.type === 'attributes' || body.type === 'resync') return;
+    // A member that is catching up may have stamped the message by the state that it had before.
+    if (isNodeOnline(this.state, sender)) this.state.clusterMs = Math.max(this.state.clusterMs, clusterMs);
   }
 
   #applyBody(context: ApplyContext, sender: Parameters<Replica['context']>[0], body: OrderedBody): void {
@@ -354,10 +363,10 @@ export class Replica {
     becomePrimary(this.context(sender), needsWin ? [sender.name] : context.members, recoveries);
   }
 
-  #takeSummaryOf(node: number, epochMs: number, summary: Summary): void {
+  #takeSummaryOf(node: number, sent: Moment, summary: Summary): void {
     const { round } = this;
     if (!round) return;
-    this.#summaryTimes.set(node, epochMs);
+    this.#summaryTimes.set(node, sent);
     if (!takeSummary(round, node, summary) || !round.agreement) return;
     this.#follow(round);
   }
@@ -388,7 +397,9 @@ export class Replica {
     this.#historyId = this.epoch;
     this.partitionRole = agreement.partitionRole;
     const wasLastSurvivor = source.twoNode && this.state.primary.component.members.length === 1;
-    const context = this.context({ name: agreement.source, epochMs: this.#summaryTimes.get(sourceId) ?? 0 });
+    const { epochMs = 0, clusterMs = 0 } = this.#summaryTimes.get(sourceId) ?? {};
+    this.state.clusterMs = Math.max(this.state.clusterMs, clusterMs);
+    const context = this.context({ name: agreement.source, epochMs });
     this.#change('applying a membership change', () => {
       const senders = sendersIn(this.state);
       enterPartition(context, {
@@ -455,7 +466,7 @@ export class Replica {
   }
 
   /** Applies a `continue` message: the members stop waiting for the absent nodes. */
-  #stopWaiting(message: MessageOf<'continue'>, { sender, epochMs }: Envelope): void {
+  #stopWaiting(message: MessageOf<'continue'>, { sender, epochMs, clusterMs }: Envelope): void {
     const { round } = this;
     if (!round || message.epoch !== this.epoch || round.agreement?.kind !== 'waiting') {
       if (message.recovery) refuseCommand(this, message.recovery.commandId, refusalFor('confirmation-outdated', {}));
@@ -465,7 +476,7 @@ export class Replica {
     if (message.recovery === null && (needsWin ?? lastSurvivor) !== this.nameOf(sender.node)) return;
     const areOthersOff = message.recovery !== null || round.agreement.unobservedPeer !== undefined;
     round.agreement = forceAgreement(orderedSummaries(round));
-    this.#summaryTimes.set(sender.node, epochMs);
+    this.#summaryTimes.set(sender.node, { epochMs, clusterMs });
     const context = this.context({ name: this.nameOf(sender.node), epochMs });
     this.#continueDecision = {
       recovery: message.recovery,

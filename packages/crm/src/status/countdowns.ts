@@ -1,4 +1,4 @@
-/** Computes when the wait for an absent node or for a retry ends. Once a node is absent, all members use the same times. */
+/** Computes when the wait for an absent node or for a retry ends. */
 
 import { suspicionTimeoutOf } from '@nyx/config';
 import type { Countdown } from '@nyx/contract';
@@ -6,6 +6,7 @@ import { t } from '@nyx/foundation';
 import { absenceTimeoutMs } from '../dc/fencing/absence-watch.ts';
 import { fencingObstacle } from '../health/readiness.ts';
 import { eventMs } from '../history/event-subjects.ts';
+import { toEpochMs } from '../replicated/messages/moment.ts';
 import { findEntry, seqAt } from '../replicated/reporting/journal.ts';
 import { findNode } from '../replicated/state/cluster-state.ts';
 import { mayRunSomething } from '../replicated/state/instance-queries.ts';
@@ -43,12 +44,15 @@ export function countdownFor(input: StatusInput, name: string): Countdown | null
   }
   if (fencing?.phase !== 'delayed' || fencing.delayMs === 0 || fencingObstacle({ state, configuration }, name))
     return null;
-  return { label: t`Time until fencing`, endsAt: isoTime(fencing.sinceMs + Math.ceil(fencing.delayMs)) };
+  return {
+    label: t`Time until fencing`,
+    endsAt: isoTime(toEpochMs(input, fencing.sinceMs + Math.ceil(fencing.delayMs))),
+  };
 }
 
 /** Returns `null` unless an attempt for the primitive is scheduled or running. A running one has no countdown. */
-export function attemptFor({ state }: StatusInput, resource: string): { readonly countdown?: Countdown } | null {
-  const atMs = nextAttemptMs(state, resource);
-  if (atMs === null) return isInAttempt(state, resource) ? {} : null;
-  return { countdown: { label: t`Time until the next attempt`, endsAt: isoTime(atMs) } };
+export function attemptFor(input: StatusInput, resource: string): { readonly countdown?: Countdown } | null {
+  const atMs = nextAttemptMs(input.state, resource);
+  if (atMs === null) return isInAttempt(input.state, resource) ? {} : null;
+  return { countdown: { label: t`Time until the next attempt`, endsAt: isoTime(toEpochMs(input, atMs)) } };
 }

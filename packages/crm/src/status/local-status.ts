@@ -23,6 +23,7 @@ export interface StatusSources {
   readonly cluster: string;
   readonly environment: Environment;
   readonly epochMs: number;
+  readonly clusterMs: number;
   /** May throw if the state is inconsistent. */
   readonly model: () => ClusterModel | null;
   readonly replica: Replica;
@@ -81,13 +82,14 @@ function nyxVersionsOf({ self, environment, replica }: StatusSources): StatusInp
 }
 
 function inputWithoutPlan(sources: StatusSources): StatusInput {
-  const { self, cluster, epochMs, replica, localRole, ring, reports, freeze, witness } = sources;
+  const { self, cluster, epochMs, clusterMs, replica, localRole, ring, reports, freeze, witness } = sources;
   const { state, configuration, inSync, partitionRole, round, memberNames } = replica;
   const agreement = round?.agreement ?? null;
   return {
     self,
     cluster,
     epochMs,
+    clusterMs,
     localRole: localRole.state,
     localRoleReason: localRole.reason(inSync),
     isCurrent: inSync,

@@ -80,9 +80,15 @@ interface Subject {
 }
 
 export function resourceStatuses(input: StatusInput): ResourceStatus[] {
-  const { state, configuration, epochMs, membership } = input;
+  const { state, configuration, epochMs, clusterMs, membership } = input;
   if (!configuration) return [];
-  const model = clusterModel({ state, configuration, epochMs, quorate: membership?.quorum.quorate ?? false });
+  const model = clusterModel({
+    state,
+    configuration,
+    epochMs,
+    clusterMs,
+    quorate: membership?.quorum.quorate ?? false,
+  });
   const activities = reportedActivity({ state, configuration }, model);
   const overrides = effectiveOverrides(state, configuration);
   return placedPrimitives(configuration).map((placed) => {
@@ -309,7 +315,7 @@ function activeSince(state: ClusterState, names: readonly string[], node: string
   const begins = names
     .flatMap((name) => findInstance(state, name, node)?.history ?? [])
     .filter(({ operation, exitCode }) => BEGINS.includes(operation) && exitCode === 0)
-    .flatMap(({ lastChangeMs }) => lastChangeMs ?? []);
+    .flatMap(({ epochMs }) => epochMs ?? []);
   if (begins.length > 0) return isoTime(Math.max(...begins));
   // A cleanup, the end of maintenance mode and a restart of the manager discard the history, but not the event log.
   const last = entriesAbout(state, names).findLast((entry) => entry.node === node && beginsOrEnds(entry));

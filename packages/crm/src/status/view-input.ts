@@ -15,6 +15,7 @@ export interface StatusInput {
   readonly self: { readonly name: string; readonly id: number };
   readonly cluster: string;
   readonly epochMs: number;
+  readonly clusterMs: number;
   readonly localRole: LocalRoleState;
   readonly localRoleReason: string;
   /** True if `state` is the group's current state. Otherwise it is the last state that this node knew. */

@@ -264,9 +264,9 @@ function missingDeviceWarnings({ state, configuration }: StatusInput): DetailedW
     }));
 }
 
-function sparedNodeWarnings({ state, configuration, plan, epochMs }: StatusInput): Warning[] {
+function sparedNodeWarnings({ state, configuration, plan, epochMs, clusterMs }: StatusInput): Warning[] {
   if (!configuration || !plan?.assignment.resources.some(({ blocked }) => blocked)) return [];
-  return clusterModel({ state, configuration, epochMs, quorate: true })
+  return clusterModel({ state, configuration, epochMs, clusterMs, quorate: true })
     .nodes.flatMap(({ name, blocksOnFailedStop }) => (blocksOnFailedStop ? [name] : []))
     .filter((node) => plan.assignment.resources.some((each) => each.blocked && each.currentNodes.includes(node)))
     .map((node) =>

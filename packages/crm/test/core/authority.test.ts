@@ -63,6 +63,7 @@ describe('a simulation', () => {
       members,
       sender: 'alpha',
       epochMs: 0,
+      clusterMs: 0,
     } as const;
     const model = clusterModel({ state, configuration, epochMs: 0, quorate: true });
     return queryHandlers({}).simulate(model, { assume, failures: [], fencingFails: [], run: false }, basis).remarks;

@@ -24,12 +24,13 @@ it.each([
   const self = { ...TWO_NODES[0], boot: 'first', roster, file, shared: {}, twoNode: true, waitForAll: false };
   const replica = new Replica(self, environment, settledState());
   replica.configuration = reading.configuration;
-  const reportNetwork = (networkFailure: string | null, epochMs: number): void => {
+  const reportNetwork = (networkFailure: string | null, clusterMs: number): void => {
     const observed: Observed = { type: 'observed', links: [], quorum: null, absent: [], silentMs: {}, networkFailure };
-    applyObserved(replica.context({ name: 'alpha', epochMs }), observed);
+    replica.state.clusterMs = clusterMs;
+    applyObserved(replica.context({ name: 'alpha', epochMs: 0 }), observed);
   };
   reportNetwork('enp2s0 is switched off', BROKEN_MS);
-  applyRuns(replica.state, { resource: 'web', node }, [['start', 0, 1]], { epochMs: failedMs });
+  applyRuns(replica.state, { resource: 'web', node }, [['start', 0, 1]], { clusterMs: failedMs });
   reportNetwork(null, BROKEN_MS + 10_000);
   expect(listFailures(replica.state).map(({ resource }) => resource)).toEqual(left);
 });

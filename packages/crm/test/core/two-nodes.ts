@@ -47,12 +47,12 @@ export type Run = readonly [operation: 'monitor' | 'start' | 'stop' | 'promote',
 
 const BEGINS = { start: 'START', stop: 'STOP', promote: 'PROMOTE' } as const;
 
-/** Applies the results of `runs` to an instance, as if each had been dispatched and had ended at `epochMs`. */
+/** Applies the results of `runs` to an instance, as if each had been dispatched and had ended at `clusterMs`. */
 export function applyRuns(
   state: ClusterState,
   key: { readonly resource: string; readonly node: string },
   runs: readonly Run[],
-  { epochMs = 0, blame = 'counted' }: { readonly epochMs?: number; readonly blame?: Blame } = {},
+  { clusterMs = 0, blame = 'counted' }: { readonly clusterMs?: number; readonly blame?: Blame } = {},
 ): void {
   const instance = instanceRecord(state, key);
   for (const [operation, intervalMs, exitCode] of runs) {
@@ -67,6 +67,7 @@ export function applyRuns(
       exitCode: exitCode === 124 ? 1 : exitCode,
       expectedExitCode: operation === 'monitor' && intervalMs === 0 ? 7 : 0,
     } as const;
-    recordEnd({ state, configuration: null, writer: { by: key.node, epochMs } }, instance, ended, blame);
+    state.clusterMs = clusterMs;
+    recordEnd({ state, configuration: null, writer: { by: key.node, epochMs: 0 } }, instance, ended, blame);
   }
 }

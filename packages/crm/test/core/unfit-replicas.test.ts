@@ -34,6 +34,7 @@ function clusterWith(disks: { readonly alpha: string; readonly beta: string }) {
     configuration: reading.configuration,
     schedule,
     epochMs: 0,
+    clusterMs: 0,
     quorate: true,
     problems: () => [],
     partitionRole: 'primary' as const,

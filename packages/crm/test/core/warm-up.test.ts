@@ -19,6 +19,7 @@ test('a member that is not the DC warms up by planning for the loss of all other
     partitionRole: 'non-primary',
     nowMs: 0,
     epochMs: 0,
+    clusterMs: 0,
     quorate: false,
     detectionSkewMs: 100,
     silentMs: () => 0,

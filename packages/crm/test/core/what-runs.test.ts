@@ -32,7 +32,7 @@ function shortHistories(length: number): readonly (readonly Run[])[] {
 /** Returns the state of a settled cluster in which web has the history `runs` on alpha and was only probed on beta. */
 function stateAfter(runs: readonly Run[], managed: boolean): ClusterState {
   const state = settledState();
-  const options = { epochMs: NOW_MS, blame: managed ? 'counted' : 'listed' } as const;
+  const options = { clusterMs: NOW_MS, blame: managed ? 'counted' : 'listed' } as const;
   applyRuns(state, { resource: 'web', node: 'alpha' }, runs, options);
   applyRuns(state, { resource: 'web', node: 'beta' }, [['monitor', 0, 7]], options);
   return state;
@@ -67,6 +67,7 @@ describe('the operation history', () => {
       expect(histories.length).toBeGreaterThan(223);
       for (const runs of histories) {
         const state = stateAfter(runs, managed);
+        state.clusterMs = NOW_MS + 2000;
         const model = clusterModel({ state, configuration, epochMs: NOW_MS + 2000, quorate: true });
         const plan = schedule(model);
         const label = runs.map((run) => run.join(' ')).join(', ');

@@ -5,6 +5,8 @@ import { expectAsInFile } from '../../../foundation/test/proto-file.ts';
 import { decodeMessage, encodeManagerMessage, ManagerFrame, MESSAGE_FORMAT } from '../../src/io/codec.ts';
 import type { MessageBody } from '../../src/replicated/messages/messages.ts';
 
+const NOW = { epochMs: 1_700_000_000_123, clusterMs: 456 };
+
 const messages: readonly MessageBody[] = [
   { type: 'caught-up', epoch: '7.1/1:2:3', revision: 9, diskError: null, operations: [] },
   { type: 'durable', commandId: 'ünïcode-1' },
@@ -32,10 +34,10 @@ describe('the message codec', () => {
   });
 
   it.each(messages.map((message) => [message.type, message] as const))('round-trips a %s message', (_, message) => {
-    expect(decodeMessage(encodeManagerMessage(message, 1_700_000_000_123))).toEqual({
+    expect(decodeMessage(encodeManagerMessage(message, NOW))).toEqual({
       ok: true,
       body: message,
-      epochMs: 1_700_000_000_123,
+      sent: NOW,
     });
   });
 
@@ -59,7 +61,7 @@ describe('the message codec', () => {
       [reporting({ ...armed, settings: { ...settings, ...later } }), reporting(armed)],
       [putting({ ...user, ...later }), putting(user)],
     ] as const)
-      expect(decodeMessage(encodeManagerMessage(sent, 1))).toEqual({ ok: true, body: received, epochMs: 1 });
+      expect(decodeMessage(encodeManagerMessage(sent, NOW))).toEqual({ ok: true, body: received, sent: NOW });
   });
 
   it('never throws on arbitrary bytes', () => {
@@ -74,7 +76,7 @@ describe('the message codec', () => {
     const arbitrary = fc.tuple(fc.constantFrom(...messages), fc.nat(), fc.nat({ max: 255 }));
     fc.assert(
       fc.property(arbitrary, ([message, at, value]) => {
-        const bytes = encodeManagerMessage(message, 1);
+        const bytes = encodeManagerMessage(message, NOW);
         bytes[at % bytes.length] = value;
         const decoded = decodeMessage(bytes);
         if (decoded.ok) expect(decoded.body.type).toBe(message.type);
@@ -84,7 +86,7 @@ describe('the message codec', () => {
 
   it('rejects an unknown format and names both versions', () => {
     const body = new TextEncoder().encode('{}');
-    const bytes = ManagerFrame.encode({ format: 9, kind: 'caught-up', epochMs: 1, body });
+    const bytes = ManagerFrame.encode({ format: 9, kind: 'caught-up', ...NOW, body });
     expect(decodeMessage(bytes)).toMatchObject({ ok: false, reason: expect.stringContaining('format 9') });
     expect(decodeMessage(bytes)).toMatchObject({
       reason: expect.stringContaining(`supports format ${MESSAGE_FORMAT}`),
@@ -93,7 +95,7 @@ describe('the message codec', () => {
 
   it('rejects a body with a missing field and names the message kind', () => {
     const body = new TextEncoder().encode('{"type":"durable"}');
-    const bytes = ManagerFrame.encode({ format: MESSAGE_FORMAT, kind: 'durable', epochMs: 1, body });
+    const bytes = ManagerFrame.encode({ format: MESSAGE_FORMAT, kind: 'durable', ...NOW, body });
     expect(decodeMessage(bytes)).toMatchObject({ ok: false, reason: expect.stringContaining('durable') });
   });
 });

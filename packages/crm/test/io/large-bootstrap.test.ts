@@ -21,8 +21,7 @@ test.each([2, 16])('the DC of %i nodes sends one valid bootstrap message in each
       effects,
     );
   }
-  expect(effects.send.map((message) => decodeMessage(encodeManagerMessage(message, 1)))).toMatchObject([
-    { ok: true },
-    { ok: true },
-  ]);
+  expect(
+    effects.send.map((message) => decodeMessage(encodeManagerMessage(message, { epochMs: 1, clusterMs: 1 }))),
+  ).toMatchObject([{ ok: true }, { ok: true }]);
 });

@@ -48,6 +48,7 @@ describe('the query worker', () => {
       members: ['a', 'b'],
       sender: 'a',
       epochMs: 0,
+      clusterMs: 0,
       quorate: true,
       ready: true,
       reason: '',

@@ -41,6 +41,7 @@ function viewOf(
       self: { name: 'alpha', id: 1 },
       nowMs: 0,
       epochMs: 0,
+      clusterMs: 0,
       quorate: true,
       isFrozen: false,
       idPrefix: 'dc',

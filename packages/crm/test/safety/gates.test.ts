@@ -374,6 +374,7 @@ describe('another probe', () => {
 
 function gateInput(situation: Situation, plan: Schedule, unchanged = plan, quorate = true): GateInput {
   const view = cluster(situation);
+  view.state.clusterMs = 1000;
   return { ...view, plan, model: clusterModel({ ...view, epochMs: 1000, quorate }), schedule: () => unchanged };
 }
 

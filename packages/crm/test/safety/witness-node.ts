@@ -62,7 +62,7 @@ export class WitnessNode {
       },
       isGivingUp: () => script.isGivingUp ?? false,
       isImpaired: () => script.isImpaired ?? false,
-      step: () => ({ nowMs: this.nowMs, epochMs: this.nowMs, effects: this.#effects }),
+      step: () => ({ nowMs: this.nowMs, clusterMs: this.nowMs, effects: this.#effects }),
     });
     this.take();
   }

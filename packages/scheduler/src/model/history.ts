@@ -105,6 +105,8 @@ export interface FailCount {
   readonly lastFailureMs: number;
   /** The migration threshold does not apply while all fail counts of a resource on a node are waived. Not in a CIB. */
   readonly isWaived?: boolean;
+  /** The `failure-timeout` is suspended, so `lastFailureMs` is 0. Used only for explanations. Not in a CIB. */
+  readonly isExpirySuspended?: boolean;
 }
 
 /**

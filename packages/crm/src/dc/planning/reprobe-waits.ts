@@ -34,7 +34,7 @@ export function awaitsReprobe(
     .filter(
       (node) =>
         hasDeadline(node) ||
-        (node.condition === 'lost' && isRestartingInPlace(node, model.options.fencingEnabled, model.nowMs)),
+        (node.condition === 'lost' && isRestartingInPlace(node, model.options.fencingEnabled, state.clusterMs)),
     )
     .map(({ name }) => name)
     .filter((name) => mayRunOn(state, name).length > 0);

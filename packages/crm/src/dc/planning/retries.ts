@@ -7,7 +7,9 @@
 
 import { namesInState, type PlacedPrimitive, type ServiceDefinition, serviceLayout, withoutNumber } from '@nyx/config';
 import type { GraphAction } from '@nyx/scheduler';
+import { type Moment, toEpochMs } from '../../replicated/messages/moment.ts';
 import type { RetryProgress, RetryUpdate } from '../../replicated/messages/retry-messages.ts';
+import { missingNames } from '../../replicated/rules/failure-expiry.ts';
 import { operationModels } from '../../replicated/rules/operation-settings.ts';
 import { actionsFor } from '../../replicated/rules/safety.ts';
 import { isWaivable } from '../../replicated/rules/waivers.ts';
@@ -34,8 +36,8 @@ export interface RetryReview {
 }
 
 /** Reviews the retries of all services. Runs the scheduler only for those that are down with waivable failures. */
-export function reviewRetries(view: TrialView): RetryReview {
-  const { state, configuration, epochMs } = view;
+export function reviewRetries(view: TrialView & Moment): RetryReview {
+  const { state, configuration, clusterMs } = view;
   if (state.retries.length === 0 && !state.instances.some((instance) => isWaivable(view, instance)))
     return { update: null, recheckAtMs: null };
   const known = new Map<string, RetryProgress>(state.retries.map((retry) => [retry.service, retry]));
@@ -52,7 +54,7 @@ export function reviewRetries(view: TrialView): RetryReview {
   const waived = chooseAttempts(view, stranded).flatMap(({ service, instances }) => {
     const { id, attempts, missing } = service;
     const resources = [...new Set([...missing, ...instances.map(({ resource }) => resource)].map(withoutNumber))];
-    const base = { service: id, resources, sinceMs: epochMs };
+    const base = { service: id, resources, sinceMs: clusterMs };
     if (known.get(id)?.phase !== 'waiting') {
       next.set(id, { ...base, attempts, phase: 'waiting', durationMs: delayMs(view, service) });
       return [];
@@ -62,30 +64,29 @@ export function reviewRetries(view: TrialView): RetryReview {
   });
   const changed = [...next.values()].filter((each) => each !== known.get(each.service));
   const ended = [...known.keys()].filter((service) => !next.has(service));
-  const ends = [...next.values()].flatMap((each) => (isOver(each, epochMs) ? [] : each.sinceMs + each.durationMs));
+  const ends = [...next.values()].flatMap((each) => (isOver(each, clusterMs) ? [] : each.sinceMs + each.durationMs));
   return {
     update: changed.length + ended.length > 0 ? { changed, ended, waived } : null,
-    recheckAtMs: ends.length > 0 ? Math.min(...ends) : null,
+    recheckAtMs: ends.length > 0 ? toEpochMs(view, Math.min(...ends)) : null,
   };
 }
 
 /** Returns the progress if no attempt is scheduled or made now: `before` itself if unchanged, `null` if the retries end. */
-function withoutAttempt(view: TrialView, before: RetryProgress, facts: Facts): RetryProgress | null {
+function withoutAttempt(view: TrialView & Moment, before: RetryProgress, facts: Facts): RetryProgress | null {
   const { service, resources, attempts, phase } = before;
   const { missing, isBusy, isBlocked, members } = facts;
-  const base = { service, resources, attempts, sinceMs: view.epochMs };
-  if (phase === 'waiting' && missing.length > 0 && (isBusy || !isOver(before, view.epochMs))) return before;
+  const base = { service, resources, attempts, sinceMs: view.clusterMs };
+  if (phase === 'waiting' && missing.length > 0 && (isBusy || !isOver(before, view.clusterMs))) return before;
   if (attempts === 0) return null;
   // The record of a blocked service stays, because it may be what spares its node.
   if (isBlocked || (missing.length > 0 && isBusy))
     return phase === 'trying' ? before : { ...base, phase: 'trying', durationMs: 0 };
   if (phase !== 'watching') return { ...base, phase: 'watching', durationMs: steadyMs(view, members) };
-  return isOver(before, view.epochMs) ? null : before;
+  return isOver(before, view.clusterMs) ? null : before;
 }
 
-/** A phase that seems to begin in the future is over too: a clock that was set back must not postpone an attempt. */
-const isOver = ({ sinceMs, durationMs }: RetryProgress, epochMs: number): boolean =>
-  Math.abs(epochMs - sinceMs) >= durationMs;
+const isOver = ({ sinceMs, durationMs }: RetryProgress, clusterMs: number): boolean =>
+  clusterMs >= sinceMs + durationMs;
 
 interface Facts extends StrandedService {
   readonly isBlocked: boolean;
@@ -103,24 +104,13 @@ function factsOf(view: TrialView, { id, parts }: ServiceDefinition, attempts: nu
     id,
     attempts,
     members,
-    missing: members.flatMap((placed) => missingNames(view, placed)),
+    missing: members.flatMap((placed) => (isKeptStopped(state, placed) ? [] : missingNames(view, placed))),
     waivable: online.filter((instance) => isWaivable(view, instance)),
     isBlocked: all.some(hasFailedStop),
     isBusy:
       online.some(({ pending }) => pending.some(({ kind }) => kind !== 'monitor')) ||
       names.some((name) => actionsFor(plan.graph.actions, name).some(({ kind }) => CHANGES.includes(kind))),
   };
-}
-
-/** Returns the names of the primitive that should run, or be promoted, and are not on any online node. */
-function missingNames({ state, configuration }: ConfiguredState, placed: PlacedPrimitive): readonly string[] {
-  if (isKeptStopped(state, placed)) return [];
-  const has = (name: string, role: 'started' | 'promoted'): boolean =>
-    instancesOf(state, [name]).some((each) => each.state === role && isNodeOnline(state, each.node));
-  const names = namesInState(configuration, placed);
-  const mustBePromoted = placed.clone?.promotion != null && placed.meta.targetRole === 'Started';
-  if (mustBePromoted && !names.some((name) => has(name, 'promoted'))) return names;
-  return names.filter((name) => !has(name, 'started') && !has(name, 'promoted'));
 }
 
 function delayMs({ state }: ConfiguredState, { attempts, missing }: Facts): number {

@@ -16,7 +16,6 @@ import type { Instance, InstanceKey } from '../../replicated/state/instance.ts';
 import { makesRun } from '../../replicated/state/instance-queries.ts';
 
 export interface TrialView extends ConfiguredState {
-  readonly epochMs: number;
   readonly partitionRole: PartitionRole;
   readonly model: ClusterModel;
   /** The plan for `model`. */

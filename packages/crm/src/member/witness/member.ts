@@ -22,7 +22,7 @@ export interface MemberParts {
   readonly isGivingUp: () => boolean;
   readonly isImpaired: () => boolean;
   /** The current step of the core. A procedure spans many steps, so it must not keep the result. */
-  readonly step: () => { readonly nowMs: number; readonly epochMs: number; readonly effects: Effects };
+  readonly step: () => { readonly nowMs: number; readonly clusterMs: number; readonly effects: Effects };
 }
 
 export interface Member extends MemberParts {

@@ -95,7 +95,7 @@ export class WatchdogControl {
 
   get #isDeparting(): boolean {
     const { replica, self, step } = this.#member;
-    return this.isLeaving || (findNode(replica.state, self.name)?.backByMs ?? 0) > step().epochMs;
+    return this.isLeaving || (findNode(replica.state, self.name)?.backByMs ?? 0) > step().clusterMs;
   }
 
   /** The watchdog that this node is willing to promise. */

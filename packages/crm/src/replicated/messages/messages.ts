@@ -37,6 +37,7 @@ import {
   HolderSeen,
   PowerChecked,
 } from './fencing-messages.ts';
+import type { Moment } from './moment.ts';
 import { RetryUpdate } from './retry-messages.ts';
 import { WitnessMessage } from './witness-messages.ts';
 
@@ -587,9 +588,8 @@ export type OrderedBody = Exclude<MessageBody, Note | MessageOf<'summary' | 'sna
 /** How the ring delivers a message. It delivers a `safe` one only after every node of the ring has received it. */
 export const deliveryOf = ({ type }: MessageBody): 'agreed' | 'safe' => (type === 'contact' ? 'safe' : 'agreed');
 
-/** A delivered message with its sender, and the sender's wall-clock time when it was sent. */
-export interface Envelope<Body = MessageBody> {
+/** A delivered message with its sender, and the time when it was sent. */
+export interface Envelope<Body = MessageBody> extends Moment {
   readonly sender: { readonly node: number; readonly incarnation: number; readonly client: number };
-  readonly epochMs: number;
   readonly body: Body;
 }

@@ -10,7 +10,7 @@ export const RetryProgress = ReadonlyFields({
   attempts: Count,
   /** `waiting` for the next attempt, `trying`, or `watching` whether another attempt becomes necessary. */
   phase: OneOf('waiting', 'trying', 'watching'),
-  /** When the phase began, by the DC's wall clock. */
+  /** When the phase began, in cluster time. */
   sinceMs: Num,
   /** How long the phase lasts. 0 for `trying`, which does not end by time. */
   durationMs: Count,

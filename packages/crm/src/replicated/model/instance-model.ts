@@ -3,6 +3,8 @@
 import { type ClusterConfiguration, primitiveOf } from '@nyx/config';
 import { assert, indexBy, isNyxError, parseAgentName, RecentResults } from '@nyx/foundation';
 import type { ClusterModel, FailCount, OperationRecord, ResourceAgent, ResourceHistory } from '@nyx/scheduler';
+import { type Moment, toEpochMs } from '../messages/moment.ts';
+import { type AgingStart, agingStartIn, isMissingSoftware } from '../rules/failure-expiry.ts';
 import { type ClusterState, onlineNames } from '../state/cluster-state.ts';
 import {
   findInstance,
@@ -26,19 +28,24 @@ export function resourceAgent(name: string): ResourceAgent {
   return agents.keep(name, agent);
 }
 
+/** All times in the result are by the wall clock of `now`, so each record has its true age in a model for that time. */
 export function instanceModels(
   state: ClusterState,
   configuration: ClusterConfiguration,
+  now: Moment,
 ): Pick<ClusterModel, 'history' | 'suspected' | 'unlaunchable' | 'unfinished' | 'failCounts'> {
   const online = new Set(onlineNames(state));
+  const agingStart = agingStartIn({ state, configuration });
   return {
-    history: state.instances.flatMap((instance) => historyModel(configuration, instance, online) ?? []),
+    history: state.instances.flatMap(
+      (instance) => historyModel(configuration, instance, online, now, agingStart) ?? [],
+    ),
     suspected: state.instances.filter(isSuspected).map(({ resource, node }) => ({ resource, node })),
     unlaunchable: launchFailures(state).map(({ resource, node }) => ({ resource, node })),
     unfinished: state.instances
       .filter(({ node }) => !online.has(node))
       .flatMap(({ resource, node, pending }) => pending.map(({ operation }) => ({ resource, node, operation }))),
-    failCounts: state.instances.flatMap(failCountModels),
+    failCounts: state.instances.flatMap((instance) => failCountModels(instance, now, agingStart)),
   };
 }
 
@@ -46,10 +53,18 @@ function historyModel(
   configuration: ClusterConfiguration,
   instance: Instance,
   online: ReadonlySet<string>,
+  now: Moment,
+  agingStart: AgingStart,
 ): ResourceHistory | null {
-  const { resource, node, history, startedWith, failures, pending } = instance;
+  const { resource, node, startedWith, failures, pending } = instance;
+  const dated = ({ epochMs: _, lastChangeMs = 0, ...record }: Instance['history'][number]): OperationRecord => {
+    // Any other failed record lasts as long as its fail count.
+    const fromMs = isMissingSoftware(record) ? agingStart(instance, lastChangeMs) : lastChangeMs;
+    return fromMs === null ? record : { ...record, lastChangeMs: toEpochMs(now, fromMs) };
+  };
+  const history = instance.history.map(dated);
   const primitive = primitiveOf(configuration, resource)?.primitive;
-  const earlierFailures = failures.filter(({ predatesProbe }) => predatesProbe).map(({ latest }) => latest);
+  const earlierFailures = failures.filter(({ predatesProbe }) => predatesProbe).map(({ latest }) => dated(latest));
   // The plan must not wait for an operation on an offline node, but has to know what it may have started there.
   const unfinished = online.has(node) ? [] : pending.filter(({ kind }) => makesRun(kind) || kind === 'migrateTo');
   if (history.length + earlierFailures.length + unfinished.length === 0) return null;
@@ -75,18 +90,23 @@ const pendingRecord = ({ operationId: id, operation, migration }: OperationInFli
   ...(migration && { migrateSource: migration.source, migrateTarget: migration.target }),
 });
 
-const failCountModels = ({ resource, node, failures }: Instance): readonly FailCount[] =>
-  failures
+const failCountModels = (instance: Instance, now: Moment, agingStart: AgingStart): readonly FailCount[] =>
+  instance.failures
     .filter(({ count }) => count > 0)
-    .map(({ count, isWaived, latest: { operation, intervalMs, lastChangeMs = 0 } }) => ({
-      resource,
-      node,
-      operation,
-      intervalMs,
-      count,
-      lastFailureMs: lastChangeMs,
-      ...(isWaived && { isWaived }),
-    }));
+    .map(({ count, isWaived, latest: { operation, intervalMs, lastChangeMs = 0 } }) => {
+      const fromMs = agingStart(instance, lastChangeMs);
+      return {
+        resource: instance.resource,
+        node: instance.node,
+        operation,
+        intervalMs,
+        count,
+        ...(fromMs === null
+          ? { lastFailureMs: 0, isExpirySuspended: true }
+          : { lastFailureMs: toEpochMs(now, fromMs) }),
+        ...(isWaived && { isWaived }),
+      };
+    });
 
 const entriesOf = indexBy(({ resource }: InstanceKey): string | undefined => resource);
 

@@ -8,6 +8,7 @@ import {
   type CloneConfiguration,
   type ClusterConfiguration,
   type ConfiguredParameters,
+  DEFAULT_FAILURE_TIMEOUT_MS,
   forbidsMigration,
   nodesNamed,
   type PlacedPrimitive,
@@ -34,6 +35,7 @@ import type {
 import { DEFAULT_OPTIONS } from '@nyx/scheduler/replay';
 import { renderPhrase } from '../../reporting/phrases.ts';
 import { isLeaving } from '../machines/node-machine.ts';
+import { type Moment, toEpochMs } from '../messages/moment.ts';
 import { accessDefinitionOf, accessRecord, hasAccess, isBeingUnfenced, unfencingError } from '../rules/access.ts';
 import { withoutFutileIgnores } from '../rules/ignored-failures.ts';
 import { operationModels } from '../rules/operation-settings.ts';
@@ -60,6 +62,8 @@ import { withResourceOverrides } from './override-model.ts';
 
 export interface ModelInput extends ConfiguredState {
   readonly epochMs: number;
+  /** The cluster time at `epochMs`. By default, that of the state's latest message. */
+  readonly clusterMs?: number;
   /** Whether this partition may act for the cluster. */
   readonly quorate: boolean;
 }
@@ -69,7 +73,8 @@ export const SECRET_PREFIX = 'secret:';
 
 /** Returns the full model, including the resources that fabric-fenced nodes still run. */
 export function wholeModel(input: ModelInput): ClusterModel {
-  const { state, epochMs, quorate } = input;
+  const { state, epochMs, clusterMs = state.clusterMs, quorate } = input;
+  const now = { epochMs, clusterMs };
   const configuration = withHonoredRequirements(input.configuration);
   const cluster = { state, configuration };
   const { defaults, fencing, placement } = configuration;
@@ -118,10 +123,10 @@ export function wholeModel(input: ModelInput): ClusterModel {
     restarting: state.transition.restarts.map(({ resource }) => resource),
     ...(configuration.observing && { isObserved: true }),
     ...(state.removal && { retired: state.removal.retired }),
-    ...(state.retries.length > 0 && { retries: retryModels(state) }),
+    ...(state.retries.length > 0 && { retries: retryModels(state, now) }),
     withoutRetry: withoutRetry(configuration),
     tickets: ticketModels(state.agentAttributes),
-    ...instanceModels(state, configuration),
+    ...instanceModels(state, configuration, now),
     inFlight: inFlight(state),
   };
 }
@@ -130,10 +135,10 @@ const withoutRetry = memoized((configuration: ClusterConfiguration): readonly st
   placedPrimitives(configuration).flatMap((placed) => (allowsRetry(configuration, placed) ? [] : placed.primitive.id)),
 );
 
-const retryModels = (state: ClusterState): NonNullable<ClusterModel['retries']> =>
+const retryModels = (state: ClusterState, now: Moment): NonNullable<ClusterModel['retries']> =>
   [...new Set(state.retries.flatMap(({ resources }) => resources))].flatMap((resource) => {
     const atMs = nextAttemptMs(state, resource);
-    return atMs === null ? [] : { resource, atMs };
+    return atMs === null ? [] : { resource, atMs: toEpochMs(now, atMs) };
   });
 
 /** With self-fencing or a witness, the scheduler sees the nodes' watchdogs as one device that can fence every node. */
@@ -224,7 +229,10 @@ const META_ATTRIBUTES: {
   priority: ['priority', String],
   stickiness: ['resource-stickiness', String],
   migrationThreshold: ['migration-threshold', (count) => String(count ?? 'INFINITY')],
-  failureTimeoutMs: ['failure-timeout', (ms) => (ms === null ? '0' : duration(ms))],
+  failureTimeoutMs: [
+    'failure-timeout',
+    (ms) => (ms === null ? '0' : duration(ms === 'default' ? DEFAULT_FAILURE_TIMEOUT_MS : ms)),
+  ],
   targetRole: ['target-role', String],
   isManaged: ['is-managed', String],
   maintenance: ['maintenance', String],

@@ -165,7 +165,7 @@ export const NodeRecord = Type.Object({
   access: AccessRecord,
   /** The incarnation that was last fenced, and the device that reported it, if any. */
   lastFenced: Nullable(ReadonlyFields({ incarnation: NumOrNull, device: TextOrNull })),
-  /** When a fencing of it last succeeded, by the agreed clock. */
+  /** When a fencing of it last succeeded, in cluster time. */
   fencedMs: Type.Optional(Num),
   /**
    * The duration of its last fencing, if that took so long that it hit a later incarnation; otherwise 0. The next
@@ -175,7 +175,7 @@ export const NodeRecord = Type.Object({
   lateFencingMs: Num,
   /** Present once Nyx has powered the host on. `joinedMs`: when it joined after that. See `apply/nodes/power-on.ts`. */
   probation: Type.Optional(ReadonlyFields({ joinedMs: NumOrNull, failedStops: ReadonlyList(Text) })),
-  /** The deadline of its announced restart, by the agreed clock. 0 if no restart is announced. */
+  /** The deadline of its announced restart, in cluster time. 0 if no restart is announced. */
   backByMs: Num,
   /** It was unreachable and may be running unknown resources. Cleared when it has been probed or fenced. */
   uncertain: Flag,
@@ -322,6 +322,8 @@ export const ClusterState = Type.Object({
   retries: ReadonlyList(RetryProgress),
   /** Increases with each recorded result, and orders the history records. */
   callId: Num,
+  /** The cluster time of the latest message. It never decreases. See `member/cluster-clock.ts`. */
+  clusterMs: Num,
   /** The node on which each resource last ran, by the resource name in `instances`. */
   lastNode: Table(Text),
   /** Where each promotable resource was last promoted. */
@@ -391,6 +393,7 @@ export function emptyState(): ClusterState {
     removal: null,
     retries: [],
     callId: 0,
+    clusterMs: 0,
     lastNode: {},
     lastPromoted: {},
     devices: {},
@@ -471,5 +474,5 @@ export const awaitsManager = ({ nodes }: ClusterState): boolean =>
   nodes.some(({ condition }) => condition === 'joining' || condition === 'manager-gone');
 
 /** Whether the node has announced a restart during which its resources keep running. That needs fencing. */
-export const isRestartingInPlace = ({ backByMs }: NodeRecord, hasFencing: boolean, epochMs: number): boolean =>
-  hasFencing && backByMs > epochMs;
+export const isRestartingInPlace = ({ backByMs }: NodeRecord, hasFencing: boolean, clusterMs: number): boolean =>
+  hasFencing && backByMs > clusterMs;

@@ -30,7 +30,7 @@ export const listFailures = ({ instances }: ClusterState): readonly ListedFailur
       intervalMs: latest.intervalMs,
       exitCode: latest.status === 'done' ? latest.exitCode : null,
       reason: resultWords(latest),
-      at: isoTime(latest.lastChangeMs ?? 0),
+      at: isoTime(latest.epochMs ?? 0),
     }));
 
 /** Clears the failures of these instances. Those whose node is online are also probed again. */

@@ -57,7 +57,7 @@ export const FencingOperation = Type.Object({
   replacesPowerOn: Flag,
   /** Its target was an unfit member, and no operator had requested it. */
   isOfUnfitNode: Flag,
-  /** When the operation began, by the DC's wall clock. */
+  /** When the operation began, in cluster time. */
   sinceMs: Type.Readonly(Num),
   delayMs: Num,
   lastError: Nullable(Phrase),

@@ -32,7 +32,7 @@ export interface InstanceKey {
 export const OperationInFlight = ReadonlyFields(Operation.properties);
 export type OperationInFlight = Static<typeof OperationInFlight>;
 
-/** The scheduler's `OperationRecord`. */
+/** The scheduler's `OperationRecord`, but with `lastChangeMs` in cluster time. */
 const HistoryRecord = ReadonlyFields({
   id: Text,
   operation: Text,
@@ -55,6 +55,8 @@ const HistoryRecord = ReadonlyFields({
   expectedExitCode: Num,
   exitReason: Type.Optional(Text),
   lastChangeMs: Type.Optional(Num),
+  /** The same time by the reporting node's wall clock, as in its logs. Only for display. */
+  epochMs: Type.Optional(Num),
   digests: Type.Optional(
     ReadonlyFields({
       all: Type.Optional(Text),
@@ -132,6 +134,8 @@ export const Instance = Type.Object({
   /** The latest result of each operation since the state was last `unknown`. This is the scheduler's input. */
   history: ReadonlyList(HistoryRecord),
   failures: ReadonlyList(InstanceFailure),
+  /** The cluster time at which the default `failure-timeout` last began anew. See `rules/failure-expiry.ts`. */
+  expiryFromMs: Type.Optional(Type.Union([Num, Type.Literal('suspended')])),
   launchFailure: Nullable(LaunchFailure),
   /** While the instance is busy: what to restore if the operation never reaches its agent. */
   beforeOperation: Nullable(

@@ -33,7 +33,7 @@ export const isInAttempt = (
   resource: string,
 ): boolean => state.transition.isAttempt && isRetried(state, resource);
 
-/** Returns the wall-clock time of the next attempt that concerns the resource, or `null` if none is scheduled. */
+/** Returns the cluster time of the next attempt that concerns the resource, or `null` if none is scheduled. */
 export function nextAttemptMs(state: WithRetries, resource: string): number | null {
   const waiting = retriesOf(state, resource).filter(({ phase }) => phase === 'waiting');
   return waiting.length === 0 ? null : Math.min(...waiting.map(({ sinceMs, durationMs }) => sinceMs + durationMs));

@@ -79,9 +79,10 @@ function untilProbed(assessment: ResourceAssessment): ResourceAssessment {
 }
 
 export function collectHealthFacts(input: StatusInput, status: HealthFacts['status']): HealthFacts {
-  const { state, configuration, epochMs, isCurrent, partitionRole, inGracePeriod = [] } = input;
+  const { state, configuration, epochMs, clusterMs, isCurrent, partitionRole, inGracePeriod = [] } = input;
   const layout = configuration && serviceLayout(configuration);
-  const view = configuration && isCurrent ? { state, configuration, epochMs, partitionRole, inGracePeriod } : null;
+  const view =
+    configuration && isCurrent ? { state, configuration, epochMs, clusterMs, partitionRole, inGracePeriod } : null;
   const assessments = view
     ? assessResources(view, clusterModel({ ...view, quorate: status.quorum.quorate }))
     : new Map<string, ResourceAssessment>();

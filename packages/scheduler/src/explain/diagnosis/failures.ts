@@ -81,9 +81,8 @@ export function tooManyFailures(lookup: PlanIndex, failure: NodeFailure): Cause 
   const threshold = parseScore(lookup.setting(resource, 'migration-threshold')?.value ?? '') ?? INFINITY;
   const timeout = lookup.setting(resource, 'failure-timeout')?.value ?? '0';
   const timeoutMs = metaDurationMs({ timeout }, 'timeout');
-  const last = entriesOf(lookup.model.failCounts, resource)
-    .filter((each) => each.node === node)
-    .reduce((latest, { lastFailureMs }) => Math.max(latest, lastFailureMs), 0);
+  const counts = entriesOf(lookup.model.failCounts, resource).filter((each) => each.node === node);
+  const last = counts.reduce((latest, { lastFailureMs }) => Math.max(latest, lastFailureMs), 0);
   const failed = withRetrySetting(
     lookup,
     resource,
@@ -97,7 +96,9 @@ export function tooManyFailures(lookup: PlanIndex, failure: NodeFailure): Cause 
       withNextAttempt(lookup, resource, failed) ??
       (timeoutMs > 0 && last > 0
         ? t`${failed}, so it is banned from that node until ${momentWords(last + timeoutMs)} (failure-timeout)`
-        : t`${failed}, so it is banned from that node until a cleanup`),
+        : counts.some(({ isExpirySuspended }) => isExpirySuspended)
+          ? t`${failed}, so it is banned from that node (failure-timeout is suspended until the whole service runs)`
+          : t`${failed}, so it is banned from that node until a cleanup`),
   };
 }
 

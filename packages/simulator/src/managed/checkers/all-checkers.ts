@@ -4,6 +4,7 @@ import type { ManagedCluster } from '../world/managed-cluster.ts';
 import { AcknowledgedChangesStay } from './acknowledged.ts';
 import { AnnouncedWaitsAreTrue } from './announced-wait.ts';
 import type { ManagedChecker } from './checker.ts';
+import { FailuresLastTheirTimeout } from './failure-expiry.ts';
 import { NoNodeFencesItself } from './fenced-by-others.ts';
 import { LostNodesAreFencedFirst } from './fenced-first.ts';
 import { GracePeriodFollowsQuorum } from './grace-period.ts';
@@ -36,6 +37,7 @@ export const managedCheckers = (cluster: ManagedCluster): readonly ManagedChecke
   new NoNodeFencesItself(),
   new OneNodeSurvives(cluster),
   new RedundancyComesBack(cluster),
+  new FailuresLastTheirTimeout(cluster),
   new OperationsDoNotLoop(cluster),
   new RetriesDoNoHarm(cluster),
   new ResourcesStopBeforeShutdown(),

@@ -8,6 +8,8 @@
  *
  * A resource with `retry` may fail forever, but only with the full delay between a failure and the next run.
  */
+
+import { DEFAULT_FAILURE_TIMEOUT_MS } from '@nyx/config';
 import type { InputBody, OperationInFlight } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
@@ -115,8 +117,9 @@ export class OperationsDoNotLoop implements ManagedChecker {
     const { migrationThreshold = 0, failureTimeoutMs = null } = placedOn(host, failed.resource)?.meta ?? {};
     const retry = isRetriedOn(host, failed.resource);
     if (retry) this.#failedMs.set(what, this.#cluster.queue.nowMs);
-    if (failureTimeoutMs !== null)
-      this.#expiresMs.set(`${failed.resource} ${host.name}`, this.#cluster.queue.nowMs + failureTimeoutMs);
+    const timeoutMs = failureTimeoutMs === 'default' ? DEFAULT_FAILURE_TIMEOUT_MS : failureTimeoutMs;
+    if (timeoutMs !== null)
+      this.#expiresMs.set(`${failed.resource} ${host.name}`, this.#cluster.queue.nowMs + timeoutMs);
     const failures = count(this.#failures, what, failed.operationId);
     // `migration-threshold: never` asks for a recovery after every failure.
     if (

@@ -89,9 +89,9 @@ export class OtherBuildAgrees implements ManagedChecker {
       return true;
     }
     if (input.type !== 'message') return false;
-    const decoded = this.#build.decodeMessage(encodeManagerMessage(input.body, input.sentEpochMs));
+    const decoded = this.#build.decodeMessage(encodeManagerMessage(input.body, input.sent));
     if (!decoded.ok) throw new Violation(this.property, `the other build rejects a message: ${decoded.reason}`);
-    replica.takeMessage({ sender: input.sender, epochMs: decoded.epochMs, body: decoded.body });
+    replica.takeMessage({ sender: input.sender, ...decoded.sent, body: decoded.body });
     return true;
   }
 }

@@ -165,7 +165,7 @@ function drawManagedScenario(random: SeededRandom): ManagedScenario {
     nodeCount,
     terms,
     noticesDeaths: random.chance(0.5),
-    clockSkewMaxMs: random.pick([0, 50, 3000]),
+    clockSkewMaxMs: random.pick([0, 3000, 43_200_000]),
     hasOtherNetwork: random.stream('other network').chance(0.5),
     agentMs: random.pick([
       [5, 60],

@@ -22,6 +22,7 @@ import { fencesOnFailure } from '../world/rare-settings.ts';
 import { acknowledgingOperators } from './acknowledging-operators.ts';
 import { RingReloads } from './changing-votes.ts';
 import { ClientFaults } from './client-faults.ts';
+import { stepClocks } from './clock-steps.ts';
 import { describeIncompleteRecovery } from './full-recovery.ts';
 import { InterruptedFailovers } from './interrupted-failovers.ts';
 import { injectLaunchFaults } from './launch-faults.ts';
@@ -229,6 +230,8 @@ function runPhases(
   if (scenario.terms.hasSpareLink) flapSpareLink(cluster, random.pick(cluster.hosts), random.stream('links'));
   for (const each of promises) each.perform(() => nemesis.strikeNow());
   const faultsEndMs = queue.nowMs + scenario.faultPhaseMs;
+  // The history measures an outage by the wall clock, so the scenario that checks its downtimes has no steps.
+  if (!scenario.terms.hasClientProbe) stepClocks(cluster, random.stream('clock steps'), faultsEndMs);
   if (scenario.hasProcedures)
     new Procedures(cluster, operators, random.stream('procedures'), () => nemesis.strikeNow()).perform(faultsEndMs);
   else if (scenario.hasSingleFailures) new SingleFailures(cluster, random.stream('failures')).perform(faultsEndMs);

@@ -53,10 +53,10 @@ export function setTiming(cluster: ManagedCluster, host: ManagedHost, next: Node
 
 /** Puts each ring daemon's files on its manager's state disk, so that both fail together. Call it before any boot. */
 export function shareStateDisks({ hosts, queue }: ManagedCluster): void {
-  for (const { ring, disk, clockSkewMs } of hosts) {
-    ring.disk.host = {
-      isWritable: () => disk.isWritable,
-      epochMs: () => RING_EPOCH_MS + queue.nowMs + clockSkewMs,
+  for (const host of hosts) {
+    host.ring.disk.host = {
+      isWritable: () => host.disk.isWritable,
+      epochMs: () => RING_EPOCH_MS + queue.nowMs + host.clockSkewMs,
     };
   }
 }

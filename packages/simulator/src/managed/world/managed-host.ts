@@ -56,7 +56,7 @@ export class ManagedHost {
   /** The adapter of the second link, in the scenario that has one. `changedMs` is -1 until it first fails. */
   spareLink = { isCut: false, changedMs: -1 };
   /** How far the host's wall clock is ahead of the simulated time. */
-  readonly clockSkewMs: number;
+  clockSkewMs: number;
   /** The watchdog that the host uses with a witness. By default it is as slow as the assumptions allow. */
   readonly watchdog = {
     isMissing: false,

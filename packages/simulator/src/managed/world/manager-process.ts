@@ -206,7 +206,7 @@ export class ManagerProcess {
     if (event.type === 'message') {
       const decoded = decodeMessage(event.payload);
       if (!decoded.ok) throw new Error(`a manager sent a message that cannot be decoded: ${decoded.reason}`);
-      return this.take({ type: 'message', sender: event.sender, sentEpochMs: decoded.epochMs, body: decoded.body });
+      return this.take({ type: 'message', sender: event.sender, sent: decoded.sent, body: decoded.body });
     }
     const lost = this.#members.filter(
       (member) => !event.members.some((other) => other.node === member.node && other.client === member.client),
@@ -254,7 +254,10 @@ export class ManagerProcess {
   /** Multicasts a message, or returns the input that reports why it cannot be sent. */
   #send(body: MessageBody): readonly InputBody[] {
     const { ring, now } = this.#ports;
-    const payload = encodeManagerMessage(this.damage?.(body) ?? body, now().epochMs);
+    const payload = encodeManagerMessage(this.damage?.(body) ?? body, {
+      epochMs: now().epochMs,
+      clusterMs: this.core.clusterMs,
+    });
     // Without `damage`, the receivers check the message, which fails the run.
     const reason = this.damage && sendingError(body.type, payload);
     if (reason !== null) return [{ type: 'unsent', body, reason }];

@@ -205,7 +205,7 @@ export function decideRecover(context: CommandContext, { confirm }: CommandOf<'r
 
 /** Refuses the sender's shutdown, or returns `null`. Not called if the command allows services to stop. */
 const shutdownRefusal = (context: ApplyContext, configuration: ClusterConfiguration): Refusal | null =>
-  peerRestartRefusal(context.state, context.sender, context.writer.epochMs) ??
+  peerRestartRefusal(context.state, context.sender, context.state.clusterMs) ??
   lastNodeRefusal(context, configuration, [context.sender], 'leave') ??
   lastVoteRefusal(context, configuration) ??
   handoverRefusal(context, configuration);
@@ -251,8 +251,8 @@ const isBeingRestarted = (node: NodeRecord, nowMs: number): boolean =>
  * Refuses to let `self` leave while another node is restarting, or returns `null`. A node that returns from a restart
  * and finds its peer gone would wait for an operator.
  */
-export function peerRestartRefusal({ nodes }: ClusterState, self: string, epochMs: number): Refusal | null {
-  const other = nodes.find((each) => each.name !== self && isBeingRestarted(each, epochMs));
+export function peerRestartRefusal({ nodes }: ClusterState, self: string, clusterMs: number): Refusal | null {
+  const other = nodes.find((each) => each.name !== self && isBeingRestarted(each, clusterMs));
   if (!other) return null;
   return refusalFor('peer-restarting', { node: other.name });
 }
@@ -287,10 +287,10 @@ const HANDOVER_MS = 90_000;
  * over resources that still run.
  */
 export function decideAnnouncement(context: CommandContext, command: CommandOf<'announce-restart'>): RequestOutcome {
-  const { state, configuration, sender, consequences, writer } = context;
+  const { state, configuration, sender, consequences } = context;
   const node = findNode(state, sender);
   if (!node || !isOnline(node)) return NOT_BOOTSTRAPPED;
-  const refusal = peerRestartRefusal(state, sender, writer.epochMs);
+  const refusal = peerRestartRefusal(state, sender, state.clusterMs);
   if (refusal) return refusal;
   const leaving = state.nodes.find((each) => each !== node && isLeaving(each));
   if (leaving) return refusalFor('peer-leaving', { node: leaving.name });
@@ -304,7 +304,7 @@ export function decideAnnouncement(context: CommandContext, command: CommandOf<'
     durable: false,
     details: { interruptsServices: interrupted.length > 0, ...(mustShutDown && { mustShutDown }) },
     then() {
-      node.backByMs = writer.epochMs + withinMs;
+      node.backByMs = state.clusterMs + withinMs;
       consequences.push({ type: 'restart-announced', node: sender, incarnation: node.incarnation, withinMs });
     },
   };

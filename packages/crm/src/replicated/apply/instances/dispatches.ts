@@ -4,6 +4,7 @@ import { primitiveOf } from '@nyx/config';
 import type { ClusterEvent } from '../../../reporting/catalog.ts';
 import type { Dispatch, MessageOf, NotificationProgress } from '../../messages/messages.ts';
 import { recordPlan, recordTransitionEnd, writeEntry } from '../../reporting/record.ts';
+import { followSuspensions } from '../../rules/failure-expiry.ts';
 import { type ClusterState, noTransition, plannedRevision, unsettle, versionOf } from '../../state/cluster-state.ts';
 import { clearFailures, instanceRecord, removeBlankInstances, sendEvent } from '../../state/instance.ts';
 import { operationsOnOnlineNodes } from '../../state/instance-queries.ts';
@@ -69,6 +70,7 @@ export function applySettled(context: ApplyContext, settled: MessageOf<'settled'
   state.transition = noTransition();
   for (const instance of state.instances) instance.fencingNotifications = [];
   removeBlankInstances(state);
+  if (context.configuration) followSuspensions({ state, configuration: context.configuration });
   if (!isAttempt)
     writeEntry(state, context.writer, () => ({
       ...settledEvent(settled.blocked),

@@ -243,15 +243,16 @@ function addToHistory(context: RecordingContext, instance: Instance, ended: Ende
   const count = known?.count ?? 0;
   const operations = placed ? operationModels(configuration, placed, null) : [];
   const replaced = instance.history.find((record) => isSameOperation(record, ended));
+  const stamped = { ...ended, epochMs: writer.epochMs };
   state.callId += 1;
   const { history, failCounts } = recordResult(
     {
       history: [{ resource, node, operations: instance.history }],
       failCounts: [{ resource, node, operation, intervalMs, count, lastFailureMs: 0 }],
     },
-    ended,
+    stamped,
     {
-      nowMs: writer.epochMs,
+      nowMs: state.clusterMs,
       callId: state.callId,
       startFailureIsFatal: configuration?.defaults.startFailureIsFatal ?? true,
       managed: blame === 'counted',

@@ -2,6 +2,7 @@
 
 import type { RetryUpdate } from '../../messages/retry-messages.ts';
 import { recordBookmark, recordFirstRetry, writeTrigger } from '../../reporting/record.ts';
+import { followSuspensions } from '../../rules/failure-expiry.ts';
 import { isHardError, isWaivable } from '../../rules/waivers.ts';
 import type { ClusterState } from '../../state/cluster-state.ts';
 import { unsettle } from '../../state/cluster-state.ts';
@@ -31,6 +32,7 @@ export function applyRetry(context: ApplyContext, { changed, ended, waived }: Re
     });
   }
   state.retries = [...retries.values()];
+  if (configuration) followSuspensions({ state, configuration });
   for (const { resource, node } of waived) {
     const instance = findInstance(state, resource, node);
     if (!instance || !configuration || !isWaivable({ state, configuration }, instance)) continue;

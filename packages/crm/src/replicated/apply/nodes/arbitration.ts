@@ -137,7 +137,7 @@ function applySelfFenced({ state, writer }: ApplyContext, target: string, silent
   unsettle(state);
   writeTrigger(state, writer, { ...event, node: target, cause: `node ${node.name}` });
   sendNodeEvent(state, node, 'FENCED');
-  node.fencedMs = writer.epochMs;
+  node.fencedMs = state.clusterMs;
   noteAbsenceTriggered(state, node);
 }
 

@@ -93,7 +93,7 @@ function applyNoDevice(context: ApplyContext, step: Fencing, operation: FencingO
 }
 
 /** Creates the target's record. An unsettled order of the previous operation carries over. */
-function createOperation({ state, writer }: ApplyContext, node: NodeRecord, step: Fencing): FencingOperation {
+function createOperation({ state }: ApplyContext, node: NodeRecord, step: Fencing): FencingOperation {
   const { target, incarnation, action, delayMs } = step;
   const purpose = purposeOf(node, step);
   // An agent that is still powering the target on leaves an unsettled order.
@@ -114,7 +114,7 @@ function createOperation({ state, writer }: ApplyContext, node: NodeRecord, step
     agent: null,
     by: null,
     switchesPower: true,
-    sinceMs: writer.epochMs,
+    sinceMs: state.clusterMs,
     lastError: null,
     triedDevices: [],
     lateResponsesMs: {},
@@ -260,8 +260,8 @@ function markIncarnationFenced(context: ApplyContext, node: NodeRecord, step: Fe
   node.lastFenced = { incarnation: step.incarnation, device: step.device };
   recordFencedAccess(context, node, step.device);
   node.lateFencingMs = 0;
-  node.fencedMs = writer.epochMs;
-  interruptProbation(node, writer.epochMs);
+  node.fencedMs = state.clusterMs;
+  interruptProbation(node, state.clusterMs);
   // The ring treats a fenced incarnation as ended forever, so it is not notified of fabric fencing. A fabric-fenced
   // node can return with the same incarnation, and must be fenced again if it is lost again.
   if (!isFabricDevice(context.configuration, step.device)) {
@@ -313,7 +313,7 @@ function applySucceeded(context: ApplyContext, step: Fencing, operation: Fencing
   const node = findNode(state, step.target);
   if (!node) return;
   node.fenceRequests = [];
-  node.fencedMs = writer.epochMs;
+  node.fencedMs = state.clusterMs;
   if (node.incarnation === step.incarnation) {
     // Attempts can overlap after a partition. The first success schedules the power-on, and the second must not end it.
     if (node.fencing?.phase === 'powered-off') return;

@@ -63,7 +63,7 @@ export function applyCaughtUp(context: ApplyContext, operations: readonly Dispat
   }
   const open = operations.filter((operation) => needsResult(state, operation));
   sendNodeEvent(state, node, 'CAUGHT_UP');
-  beginProbation(node, writer.epochMs);
+  beginProbation(node, state.clusterMs);
   unsettle(state);
   writeTrigger(state, writer, {
     code: 'node-joined',

@@ -7,14 +7,13 @@ import type { ReplicatedCopy } from '../../messages/agent-messages.ts';
 import type { MessageOf, Observed } from '../../messages/messages.ts';
 import { recordLinks, writeEntry, writeTrigger } from '../../reporting/record.ts';
 import { findNode, type NodeRecord, unsettle } from '../../state/cluster-state.ts';
-import { cleanUpInstances, failedStopsOn, listFailures } from '../../state/failures.ts';
+import { cleanUpInstances, failedStopsOn } from '../../state/failures.ts';
 import { isUnderFencingOrder } from '../../state/fencing-operation.ts';
 import { unfitReason } from '../../state/fitness.ts';
-import { clearFailures, instanceRecord } from '../../state/instance.ts';
+import { clearFailures, instancesOn } from '../../state/instance.ts';
 import { instanceHistory } from '../../state/instance-queries.ts';
 import { retireKeys } from '../../state/retired-keys.ts';
 import { hasLostDisk, noteStandings } from '../../state/volume-standing.ts';
-import { isoTime } from '../../state/writer.ts';
 import type { ApplyContext } from '../context.ts';
 import { announceConditions, applyAbsence } from './presence.ts';
 
@@ -36,7 +35,7 @@ export function applyObserved(context: ApplyContext, observed: Observed): void {
   }
   const node = findNode(state, sender);
   if (node) noteFitness(context, node, observed);
-  if (observed.recoveredAfterMs !== undefined) repeatFailedStops(context, writer.epochMs - observed.recoveredAfterMs);
+  if (observed.recoveredAfterMs !== undefined) repeatFailedStops(context, state.clusterMs - observed.recoveredAfterMs);
   if (node && observed.networkFailure !== undefined) noteNetworkState(context, node, observed.networkFailure);
   if (node && observed.copies !== undefined) applyVolumeStates(context, node, observed.copies);
   if (node && observed.ringVotes !== undefined) node.ringVotes = observed.ringVotes;
@@ -86,17 +85,18 @@ const FAILED_BEFORE_MS = 5000;
 
 /** Records a network failure or recovery. A recovery clears the node's resource failures from during the outage. */
 function noteNetworkState({ state, writer }: ApplyContext, node: NodeRecord, failure: string | null): void {
-  const sinceMs = node.networkFailure?.sinceMs ?? writer.epochMs;
+  const sinceMs = node.networkFailure?.sinceMs ?? state.clusterMs;
   const wasBroken = node.networkFailure !== null;
   node.networkFailure = failure === null ? null : { reason: failure, sinceMs };
   if (wasBroken === (failure !== null)) return;
   unsettle(state);
   const log = (event: ClusterEvent): void => writeTrigger(state, writer, { ...event, node: node.name });
   if (failure !== null) return log({ code: 'network-failed', parameters: { node: node.name, reason: failure } });
-  const since = isoTime(sinceMs - FAILED_BEFORE_MS);
-  const failed = listFailures(state).filter((failure) => failure.node === node.name && failure.at >= since);
-  const resources = [...new Set(failed.map(({ resource }) => resource))];
-  for (const resource of resources) clearFailures(instanceRecord(state, { resource, node: node.name }));
+  const failed = instancesOn(state, node.name).filter(({ failures }) =>
+    failures.some(({ latest }) => (latest.lastChangeMs ?? 0) >= sinceMs - FAILED_BEFORE_MS),
+  );
+  for (const instance of failed) clearFailures(instance);
+  const resources = failed.map(({ resource }) => resource);
   log({ code: 'network-recovered', parameters: { node: node.name, resources } });
 }
 
