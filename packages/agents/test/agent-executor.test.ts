@@ -390,8 +390,13 @@ const CRASHING_MANAGER = new URL('./crashing-manager.ts', import.meta.url).pathn
  * Starts an agent under a separate manager process, and kills that manager while the agent runs. Resolves once the
  * manager has exited.
  */
-async function crashWhileRunning(agent: string, timeoutMs: number, action = 'start'): Promise<void> {
-  const request = JSON.stringify(bed.request(agent, action, { timeoutMs, operationId: 'inherited' }));
+async function crashWhileRunning(
+  agent: string,
+  timeoutMs: number,
+  action = 'start',
+  more: Partial<OperationRequest> = {},
+): Promise<void> {
+  const request = JSON.stringify(bed.request(agent, action, { timeoutMs, operationId: 'inherited', ...more }));
   const child = spawn(process.execPath, [CRASHING_MANAGER, bed.runDirectory, bed.ocfRoot, bed.controlGroup, request]);
   await until('the agent runs', () => bed.read('pid').trim() !== '');
   const gone = new Promise((resolve) => child.on('exit', resolve));
@@ -557,4 +562,33 @@ test('redacts a password that is written in the configuration', async () => {
   const parameters = { user: 'alice', db_passwd: 'opensesame', use_passwd: 'true' };
   const result = await bed.agents().executor.execute(bed.request('Inline', 'start', { parameters }));
   expect(result.stdoutTail).toBe('alice ******** true');
+});
+
+/** Installs `script` as the Filesystem agent, and returns the fields of a request for it. */
+function filesystemWith(script: string, parameters: OperationRequest['parameters'] = {}): Partial<OperationRequest> {
+  bed.program('ocf/resource.d/heartbeat/Filesystem', script);
+  return {
+    agent: 'ocf:heartbeat:Filesystem',
+    parameters: { device: 'none', directory: bed.path('mount'), fstype: 'tmpfs', ...parameters },
+  };
+}
+
+test.each([
+  ['is tried fast, and then as configured', { force_unmount: 'safe' }, ['true/safe', '/safe']],
+  ['follows a configured fast_stop', { fast_stop: 'no' }, ['no/']],
+  ['follows a configured signal_delay', { signal_delay: '10' }, ['/']],
+  ['is not hurried on a network file system', { fstype: 'nfs' }, ['/']],
+])('the stop of a busy mount %s', async (_, parameters, runs) => {
+  const script = `echo $OCF_RESKEY_fast_stop/$OCF_RESKEY_force_unmount >>${bed.path('runs')}; [ "$OCF_RESKEY_fast_stop" != true ]`;
+  const request = bed.request('Filesystem', 'stop', filesystemWith(script, parameters));
+  expect(await bed.agents().executor.execute(request)).toMatchObject({ status: 'done', exitCode: 0 });
+  expect(bed.read('runs').trim().split('\n')).toEqual(runs);
+});
+
+test('a new manager does not take a failed fast attempt for a failed stop', async () => {
+  const filesystem = filesystemWith(`${awaitingGo()}; exit 1`);
+  await crashWhileRunning('Filesystem', 600_000, 'stop', filesystem);
+  const { result } = await inherit('Filesystem', 'stop', filesystem);
+  writeFileSync(bed.path('go'), '');
+  expect(await result).toMatchObject({ status: 'cancelled' });
 });

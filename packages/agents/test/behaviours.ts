@@ -235,6 +235,11 @@ const inOtherNamespace = (propagation: 'private' | 'slave', command = 'true'): S
   sh(`unshare --mount --propagation ${propagation} sh -ec '${command}; touch $BED/ready; exec sleep 600' >/dev/null 2>&1 &
     until rm $BED/ready; do sleep 0.02; done`);
 
+/** Starts a process in the mount that survives SIGTERM, and writes a line for each. */
+const COUNTS_SIGNALS = sh(`rm -f $BED/signals; cd $BED/target
+  perl -e '$SIG{TERM} = sub { syswrite LOG, "\\n" }; open LOG, ">", shift; sleep 1 for 1..600' $BED/signals >/dev/null 2>&1 &
+  until [ -e $BED/signals ]; do sleep 0.02; done`);
+
 const MOUNT_ROWS: readonly Behaviour[] = [
   mount('a bind mount', { parameters: BIND, ...FULL_LIFECYCLE, isShared: true }),
   mount('a tmpfs', { parameters: MEMORY, ...LIFECYCLE }),
@@ -293,6 +298,12 @@ const MOUNT_ROWS: readonly Behaviour[] = [
     parameters: MEMORY,
     steps: ['start', sh(`cd $BED/target; ${SLEEPER}`), 'stop', 'monitor'],
     exitCodes: [0, 0, 7],
+    handsOver: true,
+  }),
+  mount('a process that ignores SIGTERM is killed after a few signals', {
+    parameters: MEMORY,
+    steps: ['start', COUNTS_SIGNALS, 'stop', sh('[ $(wc -l <$BED/signals) -le 4 ]')],
+    exitCodes: [0, 0],
     handsOver: true,
   }),
   mount('a bind mount is in use, and other users of its file system survive', {

@@ -1,4 +1,5 @@
 /** Interprets the parameters of `ocf:heartbeat:Filesystem` as that agent does. */
+import type { OperationRequest } from '../contract.ts';
 
 export const FILESYSTEM_AGENT = 'ocf:heartbeat:Filesystem';
 
@@ -24,4 +25,18 @@ export function exclusiveDeviceOf({ device = '', fstype = '', options = '' }: Pa
   const tag = BY_TAG.exec(device)?.groups;
   if (tag) return `/dev/disk/by-${tag.uuid === undefined ? 'label' : 'uuid'}/${tag.value}`;
   return device.startsWith('/') ? device : null;
+}
+
+/** Twice the length of a stop with `fast_stop`. With a shorter timeout, the script sends SIGKILL soon enough. */
+const FAST_STOP_FROM_MS = 12_000;
+
+/**
+ * Whether the request is a stop that is first tried with `fast_stop`. A configured `fast_stop` or `signal_delay` says how
+ * long processes may take to exit. A network or cluster file system can need more time to write its data back.
+ */
+export function beginsWithFastStop({ agent, action, timeoutMs, parameters }: OperationRequest): boolean {
+  if (agent !== FILESYSTEM_AGENT || action !== 'stop' || timeoutMs <= FAST_STOP_FROM_MS) return false;
+  const { fast_stop, signal_delay, fstype = '' } = parameters;
+  const isLocal = exclusiveDeviceOf(parameters) !== null || /^(?:none|tmpfs|btrfs|zfs)$/.test(fstype);
+  return isLocal && !fast_stop && !signal_delay;
 }

@@ -3,6 +3,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { t } from '@nyx/foundation';
 import type { OperationRequest } from '../contract.ts';
+import { beginsWithFastStop } from '../core/filesystem-parameters.ts';
 import { lsbExitCode } from '../core/lsb-exit-code.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { runs, unitFailure } from '../core/unit-state.ts';
@@ -78,6 +79,8 @@ class InheritedRun {
       const isJob = action === 'start' && /^(systemd|service):/.test(agent) && (await isSystemdHost());
       return isJob ? this.#followStartJob() : cutOff();
     }
+    // The script may have made only the fast attempt, after which the previous manager would have kept trying.
+    if (status === OCF_EXIT.genericError && beginsWithFastStop(request)) return cutOff();
     const end = endOfShellStatus(agent.startsWith('ocf:') ? status : lsbExitCode(action, status));
     this.#isKilled = watched !== undefined && end.kind !== 'exited';
     const { stdout, stderr } = watched ?? cutOff();
