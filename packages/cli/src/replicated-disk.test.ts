@@ -296,3 +296,11 @@ test.skipIf(!existsSync(DRBDADM)).each([
   for (const call of calls) expect(stdout).toMatch(call);
   expect(data.includes('never been run')).toBe(version.startsWith('9'));
 });
+
+test('the first host initializes a volume that the second host has left to it', async () => {
+  const pair = new Pair();
+  await pair.prepare('alpha');
+  expect(await pair.prepare('beta', { isLeftToPeer: async () => true })).toMatchObject({ isReady: false });
+  expect(await pair.prepare('alpha', { isLeftToPeer: async () => false })).toMatchObject({ isReady: true });
+  expect(pair.done.filter((line) => line.includes('primary'))).toEqual(['alpha: drbdadm primary --force data']);
+});

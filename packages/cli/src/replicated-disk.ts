@@ -32,6 +32,8 @@ export interface ReplicaRequest {
    * contents.
    */
   readonly isInUse: boolean;
+  /** Asked before this host initializes the volume. If it resolves with true, the volume is left to the other host. */
+  readonly isLeftToPeer?: () => Promise<boolean>;
 }
 
 export interface PreparedReplica {
@@ -189,15 +191,22 @@ export async function prepareReplica(host: DiskHost, wanted: ReplicaRequest): Pr
   const isAdjusted = isUp && (await host.ask('drbdadm', ['--dry-run', 'adjust', name]).catch(() => null)) === '';
   if (!isAdjusted) await host.run('drbdadm', ['adjust', name]);
   if (!(await isConnected(host, name))) return { device, version, isReady: false };
-  return { device, version, isReady: wanted.isInUse || (await writeFirstContents(host, name, device)) };
+  return { device, version, isReady: wanted.isInUse || (await writeFirstContents(host, wanted, device)) };
 }
 
 /**
  * Initializes a new DRBD volume if needed: forces the initial sync and creates the file system. Returns false if the
- * other host has started initializing it and not finished.
+ * other host must do that, or has started and not finished.
  */
-async function writeFirstContents(host: DiskHost, name: string, device: string): Promise<boolean> {
-  if ((await diskStatesOf(host, name)) === NOTHING_WRITTEN) await host.run('drbdadm', ['primary', '--force', name]);
+async function writeFirstContents(
+  host: DiskHost,
+  { name, isLeftToPeer }: ReplicaRequest,
+  device: string,
+): Promise<boolean> {
+  if ((await diskStatesOf(host, name)) === NOTHING_WRITTEN) {
+    if (await isLeftToPeer?.()) return false;
+    await host.run('drbdadm', ['primary', '--force', name]);
+  }
   // Until the cluster manages the DRBD volume, only `nyxctl replicate` promotes it. A host in the Primary role has
   // therefore started the initialization and not finished it.
   const state = await host.ask('drbdsetup', ['events2', '--now', 'all']);

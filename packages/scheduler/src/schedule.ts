@@ -7,9 +7,9 @@ import { checkModel } from './model/check.ts';
 import type { ClusterModel } from './model/cluster-model.ts';
 import { primitivesIn } from './model/resource-tree.ts';
 import type { Candidate, NodeVerdict, Promotion, ResourceAssignment, Schedule } from './plan/schedule.ts';
+import { runPromotingTogether } from './promote-together.ts';
 import { summarize } from './report/summary.ts';
 import { nextChange } from './rules/next-change.ts';
-import { run } from './run.ts';
 import { isAvailable } from './state/availability.ts';
 import {
   assignedRole,
@@ -31,7 +31,7 @@ import { contributionsOf } from './state/node-scores.ts';
  */
 export function schedule(model: ClusterModel, placementRules?: PlacementRules): Schedule {
   checkModel(model);
-  return withinStack(() => describe(run(model, placementRules)));
+  return withinStack(() => describe(runPromotingTogether(model, placementRules)));
 }
 
 /**

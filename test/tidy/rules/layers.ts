@@ -17,7 +17,7 @@ const LAYERS: Readonly<Record<string, string>> = {
   'packages/crm/src/replicated/apply': '* instances nodes commands',
   'packages/crm/src/dc': 'planning fencing alerts *',
   'packages/scheduler/src': `model rules plan history state replay cib constraints assign actions ordering graph report
-    run.ts schedule.ts status simulate explain index.ts`,
+    run.ts promote-together.ts schedule.ts status simulate explain index.ts`,
   'packages/crm/src/member': 'alerts fencing witness * checkpoint reporting',
 };
 

@@ -16,6 +16,7 @@ import { createDirectories, replaceFile } from '@nyx/foundation/files';
 import type { Command } from '../command.ts';
 import { DRAFT_OPTIONS, submitDraft } from '../draft.ts';
 import { EXIT } from '../exit-code.ts';
+import { isPeerBetter } from '../initializing-node.ts';
 import { type DiskHost, DRBD_9_UNTESTED, prepareReplica } from '../replicated-disk.ts';
 import { UsageError } from '../usage-error.ts';
 
@@ -228,17 +229,23 @@ export const replicate: Command = {
       address,
     ]);
     const overwrite = options.has('overwrite');
+    const other = Object.keys(addresses).find((node) => node !== seenBy) ?? '';
     const replica = await prepareReplica(host, {
       name,
       device: disk,
       addresses: Object.fromEntries(hosts),
       overwrite,
       isInUse,
+      async isLeftToPeer() {
+        const isLeft =
+          service !== null && (await isPeerBetter(context.api(), document, service, { self: seenBy, peer: other }));
+        if (isLeft) terminal.print(`${service} cannot run on ${seenBy} now, so ${other} must create the file system.`);
+        return isLeft;
+      },
     });
     if (replica.version === 9) terminal.note(DRBD_9_UNTESTED);
     const result = { changed: steps.length > 0, name, device: replica.device, configured: isInUse, steps };
     if (isInUse || !replica.isReady) {
-      const other = Object.keys(addresses).find((node) => node !== seenBy);
       terminal.print(`The disk on ${seenBy} is ${result.changed ? 'ready' : 'unchanged'}.`);
       terminal.print(
         isInUse

@@ -11,10 +11,13 @@ import type { WallClock } from '../replicated/state/writer.ts';
 import { withAvoidedNodes } from './avoided-nodes.ts';
 import { withPinnedInstances } from './pinned-instances.ts';
 import { withSparedNodes } from './spared-nodes.ts';
+import { volumeSets } from './volume-sets.ts';
 
 /** Returns the model from which the DC plans, and from which the status and all predictions are derived. */
 export function clusterModel(input: ModelInput): ClusterModel {
-  const model = withAvoidedNodes(input, withoutDrainingNodes(input.state, wholeModel(input)));
+  const promotedTogether = volumeSets(input.configuration);
+  const whole = { ...wholeModel(input), ...(promotedTogether.length > 0 && { promotedTogether }) };
+  const model = withAvoidedNodes(input, withoutDrainingNodes(input.state, whole));
   return withPinnedInstances(input, withSparedNodes(input.state, input.configuration, model));
 }
 

@@ -1,6 +1,6 @@
 /** Formats parts of a plan as text for operators. */
 
-import { formatDuration, listedInFull, t, translated } from '@nyx/foundation';
+import { formatDuration, listed, listedInFull, t, translated } from '@nyx/foundation';
 import type { PlainReasonCode, PlanReason } from '../model/plan-reason.ts';
 import type { GraphAction, ResourceAssignment, Schedule, ScoreContribution, SummaryEntry } from '../plan/schedule.ts';
 import { calendarFields } from '../rules/calendar.ts';
@@ -256,6 +256,8 @@ export function reasonWords(reason: PlanReason): string {
       return t`launch failure of ${reason.resource}`;
     case 'unfit':
       return t`${reason.node} is unfit`;
+    case 'promoted-together':
+      return t`a service needs ${listed(reason.resources)} promoted on one node, and ${reason.node} suits them best`;
     case 'clients-reach':
       return t`clients reach ${reason.resource} on ${reason.node}`;
     case 'stated':

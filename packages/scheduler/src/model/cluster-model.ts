@@ -87,6 +87,11 @@ export interface ClusterModel {
    */
   readonly conditionalOnFail?: readonly ConditionalOnFail[];
   readonly constraints: ConstraintsModel;
+  /**
+   * Sets of promotable clones with one promoted instance each. In this order, each set is promoted on one node if that lets
+   * more resources run and stops none. Pacemaker has no such rule.
+   */
+  readonly promotedTogether?: readonly (readonly string[])[];
   /** References in constraints to resources that do not exist. Used only for warnings, not for scheduling. */
   readonly unknownReferences?: readonly UnknownReference[];
   /**

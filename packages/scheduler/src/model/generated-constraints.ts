@@ -1,4 +1,4 @@
-/** The IDs and origins of the constraints that the manager generates. No configured constraint has a space in its ID. */
+/** The IDs and origins of the constraints that Nyx generates. No configured constraint has a space in its ID. */
 import type { LocationConstraint } from './constraint.ts';
 
 type Identity = Pick<LocationConstraint, 'id' | 'origin'>;
@@ -14,6 +14,10 @@ export const GENERATED = {
   clients: (resource: string, node: string): Identity => ({
     id: `clients reach ${resource} on ${node}`,
     origin: { code: 'clients-reach', resource, node },
+  }),
+  promotedTogether: (resources: readonly string[], node: string): Identity => ({
+    id: `common node of ${resources.join(' ')}`,
+    origin: { code: 'promoted-together', resources, node },
   }),
   unusableReplica: (resource: string, text: string): Identity => ({
     id: `unusable replica of ${resource}`,

@@ -17,6 +17,7 @@ export type PlanReason =
     }
   | { readonly code: 'failure' | 'failed-stop' | 'unfit'; readonly node: string }
   | { readonly code: 'clients-reach'; readonly resource: string; readonly node: string }
+  | { readonly code: 'promoted-together'; readonly resources: readonly string[]; readonly node: string }
   /** An earlier action forces or blocks this one. If that action has no resource, `resource` is its own name. */
   | { readonly code: 'required' | 'unrunnable'; readonly resource: string; readonly task: string }
   | { readonly code: 'stopped-by-failure'; readonly resource: string; readonly task: string }

@@ -379,6 +379,8 @@ function againstPromotion(
     );
     return need ? [ticketNotHeld(lookup, need.ticket, need.resource)] : [];
   }
+  // The scheduler adds this ban itself, so the model has no constraint to describe.
+  if (part.reason?.code === 'promoted-together') return [plainCause(contributionWords(part))];
   if (kind === 'location') return forbiddingLocation(lookup, source, member.resource, node);
   return kind === 'colocation' ? byColocation(lookup, member, node, source) : [];
 }
