@@ -64,6 +64,23 @@ export interface NotifyContext {
   readonly allNodes: readonly string[];
 }
 
+/** The cluster's state of a DRBD resource on this node. */
+export interface ReplicaState {
+  /** The promotion score that the agent has set. */
+  readonly score: string | null;
+  readonly isOnlyInstance: boolean;
+}
+
+/** The manager's knowledge of the DRBD resource that an operation acts on. */
+export interface ReplicaContext {
+  /** Whether built-in agents are enabled, and both roles have a monitor that keeps the promotion score current. */
+  readonly canSkipNotifications: boolean;
+  /** Returns `null` unless this node has reported that the resource is up. */
+  currentState(): ReplicaState | null;
+  /** Resolves once the connection to a fenced peer is not being reset. */
+  awaitReset(): Promise<void>;
+}
+
 /** A request to run one resource agent operation. */
 export interface OperationRequest {
   /** An ID chosen by the caller. It must be unique while the operation is in progress. */
@@ -114,6 +131,8 @@ export interface OperationRequest {
   readonly node: { readonly name: string; readonly id: number };
   readonly clone?: CloneContext;
   readonly notify?: NotifyContext;
+  /** Set for a notification or a promotion of `ocf:linbit:drbd`. */
+  readonly replica?: ReplicaContext;
   /** Set by the executor. A recurring monitor calls it while the resource is down for a restart or a package upgrade. */
   readonly onWait?: () => void;
 }

@@ -48,3 +48,9 @@ const COMMON_LIBRARIES = [
 /** Returns the shell libraries that the agent's script loads, directly or indirectly, relative to the OCF root. */
 export const sourcedLibraries = (type: string): readonly string[] =>
   [...COMMON_LIBRARIES, ...(type === 'IPaddr2' ? ['findif.sh'] : [])].map((name) => `lib/heartbeat/${name}`);
+
+/** DRBD's agent, followed by its own library, relative to the OCF root. */
+export const DRBD_SCRIPT_FILES = ['resource.d/linbit/drbd', 'resource.d/linbit/drbd.shellfuncs.sh'];
+
+/** The SHA-256 of the {@link DRBD_SCRIPT_FILES} in drbd-utils 9.22.0, which both Debian 12 and Debian 13 have. */
+export const KNOWN_DRBD_DIGEST = '9bbe376d7447d42a9b2ede03cac1babdf89b79a09706f15adf257f7d36336081';

@@ -10,7 +10,7 @@ import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 
 type KernelPath =
   | '/proc'
-  | `/proc/${'filesystems' | `net/${string}`}`
+  | `/proc/${'drbd' | 'filesystems' | `net/${string}`}`
   | `/proc/${number | 'self'}/${'stat' | 'status' | 'oom_score_adj' | 'mountinfo' | 'ns/pid' | `fd/${number}`}`
   | `/sys/${string}`;
 

@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 import { readFile, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import type { ScriptState } from '../core/implementation.ts';
-import { KNOWN_BUILDS, sourcedLibraries } from '../core/known-scripts.ts';
+import { DRBD_SCRIPT_FILES, KNOWN_BUILDS, KNOWN_DRBD_DIGEST, sourcedLibraries } from '../core/known-scripts.ts';
 import type { AgentFile, AgentFileOrMissing } from './agent-files.ts';
 
 const filesOf = ({ path, ocfRoot }: AgentFile): readonly string[] => [
@@ -19,10 +19,19 @@ const stampOf = async (path: string): Promise<string> => {
   return [ino, size, mtimeMs, ctimeMs].join(' ');
 };
 
-/** Returns the digest of a script as `KNOWN_BUILDS` lists it. Rejects if the script or a library cannot be read. */
-export async function scriptDigest(file: AgentFile): Promise<string> {
-  const contents = await Promise.all(filesOf(file).map((path) => readFile(path)));
+async function digestOf(paths: readonly string[]): Promise<string> {
+  const contents = await Promise.all(paths.map((path) => readFile(path)));
   return createHash('sha256').update(Buffer.concat(contents)).digest('hex');
+}
+
+/** Returns the digest of a script as `KNOWN_BUILDS` lists it. Rejects if the script or a library cannot be read. */
+export const scriptDigest = (file: AgentFile): Promise<string> => digestOf(filesOf(file));
+
+/** Never rejects. */
+export async function isKnownDrbdScript(file: AgentFileOrMissing): Promise<boolean> {
+  if ('missing' in file) return false;
+  const paths = DRBD_SCRIPT_FILES.map((name) => join(file.ocfRoot ?? '', name));
+  return (await digestOf(paths).catch(() => null)) === KNOWN_DRBD_DIGEST;
 }
 
 export class ScriptStates {

@@ -1,4 +1,4 @@
-# `built-in` is set on two agents, but only one has a built-in implementation.
+# `built-in` is set on three agents, but affects only two.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [10.0.1.1, 10.77.1.1] }
@@ -7,5 +7,5 @@ fencing:
   power: { agent: fence_ipmilan, targets: [nyx-primary, nyx-secondary], parameters: { ip: 10.0.9.1, password: { secret: bmc } } }
 resources:
   web:  { agent: ocf:heartbeat:nginx, built-in: false }
-  disk: { promotable: {}, primitive: { agent: ocf:linbit:drbd, parameters: { drbd_resource: r0 } } }
+  disk: { promotable: {}, built-in: false, primitive: { agent: ocf:linbit:drbd, parameters: { drbd_resource: r0 } } }
   mail: { agent: ocf:nyx:Mattermost, parameters: { webhook: { secret: bmc } }, built-in: false }

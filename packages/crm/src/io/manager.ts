@@ -201,7 +201,8 @@ class Manager implements RunningManager {
     );
     this.#disk = new DiskWriter(store, feed, options.log);
     const heardMsAgo = (name: string): Promise<number | null> => this.#session.heardMsAgo(name);
-    this.#agents = new AgentRunner({ ...options, heardMsAgo }, identity, feed, options.log);
+    const replicaOf = (resource: string) => this.#promotionClaims.replicaOf(resource);
+    this.#agents = new AgentRunner({ ...options, heardMsAgo, replicaOf }, identity, feed, options.log);
     this.#witness = new WitnessRunner(options, feed);
     const submit = this.submit.bind(this);
     this.#promotionClaims = new PromotionClaims({ ...options, self: identity.name, core: this.#core, submit });

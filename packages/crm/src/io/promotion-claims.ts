@@ -6,12 +6,14 @@
  * `member/claim-review.ts` decides in every other case.
  */
 
+import type { ReplicaContext } from '@nyx/agents/contract';
 import { type ReplicatedDisk, replicatedDisks } from '@nyx/config';
 import type { ClusterCommand } from '@nyx/contract';
 import { type Log, within } from '@nyx/foundation';
 import type { ManagerCore } from '../manager-core.ts';
 import { reviewClaim } from '../member/claim-review.ts';
 import { volumesOfDeadPeer } from '../member/fencing/fenced-replicas.ts';
+import { canSkipNotifications, replicaState } from '../member/replica-facts.ts';
 import type { ReplicationPort } from '../ports.ts';
 import type { ReplicatedCopy } from '../replicated/messages/agent-messages.ts';
 
@@ -40,6 +42,8 @@ export class PromotionClaims {
   #review: Promise<void> | null = null;
   #handlers = 0;
   #unfenced: readonly string[] = [];
+  /** The last reset of each DRBD resource's connection. */
+  readonly #resets = new Map<string, Promise<void>>();
   /**
    * The DRBD resources for which a request to resume I/O has not ended. Their claims stay, because a request that hangs
    * in the kernel could otherwise end a later freeze that no claim covers.
@@ -84,10 +88,24 @@ export class PromotionClaims {
     if (configuration === null) return;
     const fenced = before.filter((name) => !this.#unfenced.includes(name));
     for (const volume of fenced.flatMap((node) => volumesOfDeadPeer(state, configuration, self, node))) {
-      replication.resetConnection(volume).catch((error: unknown) => {
+      const reset = replication.resetConnection(volume).catch((error: unknown) => {
         log.log('warn', 'could not reset the DRBD connection to a fenced node', { volume, reason: String(error) });
       });
+      this.#resets.set(volume, reset);
     }
+  }
+
+  /** Returns the context for an operation of the primitive, or `null` unless the primitive is a DRBD resource. */
+  replicaOf(primitive: string): ReplicaContext | null {
+    const { self, core } = this.#parts;
+    const { state, configuration } = core;
+    const disk = configuration && replicatedDisks(configuration).find((each) => each.primitive === primitive);
+    if (!disk) return null;
+    return {
+      canSkipNotifications: canSkipNotifications({ state, configuration }, disk),
+      currentState: () => replicaState(core.state, disk, self),
+      awaitReset: async () => this.#resets.get(disk.name),
+    };
   }
 
   close(): void {

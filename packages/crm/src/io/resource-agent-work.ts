@@ -3,7 +3,7 @@
  * are resolved just before use. An operation that does not reach its agent ends as `not-launched`, never as a failure.
  */
 
-import type { OperationRequest, OperationResult, RecurringReport } from '@nyx/agents/contract';
+import type { OperationRequest, OperationResult, RecurringReport, ReplicaContext } from '@nyx/agents/contract';
 import { errorMessage, type Log, t, truncated, within } from '@nyx/foundation';
 import type { AgentWork, Ending, InputBody, ResourceAgentWork } from '../effects.ts';
 import type { DescribeAgent, OperationExecutorPort, ResolveSecret } from '../ports.ts';
@@ -14,6 +14,8 @@ export interface ResourceAgentPorts {
   readonly executor: OperationExecutorPort;
   readonly describeAgent: DescribeAgent;
   readonly resolveSecret: ResolveSecret;
+  /** Returns `null` unless the resource is a DRBD resource. */
+  readonly replicaOf?: (resource: string) => ReplicaContext | null;
 }
 
 const STATUSES: readonly string[] = ['done', 'timed-out', 'cancelled', 'not-installed', 'not-launched', 'error'];
@@ -158,6 +160,7 @@ export class ResourceAgentRunner {
 
   async #requestOf(operation: OperationInFlight): Promise<OperationRequest> {
     const secrets = await resolveSecrets(this.#ports, operation.secrets);
+    const replica = ['notify', 'promote'].includes(operation.kind) && this.#ports.replicaOf?.(operation.resource);
     return {
       operationId: operation.operationId,
       resource: operation.resource,
@@ -174,6 +177,7 @@ export class ResourceAgentRunner {
       node: this.#node,
       ...(operation.clone === null ? {} : { clone: operation.clone }),
       ...notifyOf(operation),
+      ...(replica && { replica }),
     };
   }
 

@@ -103,7 +103,8 @@ export function doubtStandings(node: NodeRecord): void {
   node.standings = node.standings.filter(({ standing }) => standing === 'ahead');
 }
 
-const scoreName = ({ primitive }: ReplicatedDisk): string => `master-${primitive}`;
+/** The node attribute that holds the promotion score. */
+export const scoreName = ({ primitive }: ReplicatedDisk): string => `master-${primitive}`;
 
 /**
  * Returns the promotion scores, by attribute name, of the node's restarted disks. Such a score outlasts the promotion,
