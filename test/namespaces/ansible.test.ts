@@ -140,6 +140,8 @@ describe.skipIf(!canMakeNodes || reason !== null)('Ansible', () => {
       peerDisk: null,
       outdated: false,
       frozen: false,
+      paused: false,
+      verifying: false,
     };
     const status: StatusView = {
       ...(await untilRedundant()),

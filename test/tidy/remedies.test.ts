@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { repositoryFiles } from './repository.ts';
 
 const DESTRUCTIVE =
-  /\brm -r|\bmv [$/]|\$\{RESET_NODE_COMMAND|wipefs --all|drbdadm create-md|--discard-my-data|[Aa]dd --(force|overwrite|alone|skip-checks)|run: nyxctl recover --confirm/;
+  /\brm -r|\bmv [$/]|\$\{RESET_NODE_COMMAND|wipefs --all|drbdadm (create-md|invalidate)|--discard-my-data|[Aa]dd --(force|overwrite|alone|skip-checks)|run: nyxctl recover --confirm/;
 const CONDITION = /\b(if|before|verify|verified)\b/i;
 
 /** Reads from the start of the line's first string, so that an `if` statement is not taken for a condition. */

@@ -447,6 +447,8 @@ export const replicasDifferStatus = (): StatusView => {
     peerDisk: null,
     outdated: false,
     frozen: false,
+    paused: false,
+    verifying: false,
     ...change,
   });
   return healthyStatus({

@@ -321,6 +321,8 @@ export const ReplicaStatus = Named('ReplicaStatus', {
     description: 'The DRBD connection state, which is `Connected` during normal replication.',
   }),
   donePercent: Nullable(Type.Number({ description: 'The progress of the resynchronization, if one is running.' })),
+  paused: Type.Boolean({ description: 'True if the resynchronization is paused.' }),
+  verifying: Type.Boolean({ description: 'True while DRBD compares the replicas (`drbdadm verify`).' }),
   differingKib: Type.Number({
     description: 'The amount of out-of-sync DRBD data, as reported by the node of this replica.',
   }),

@@ -112,7 +112,12 @@ function replicaFacts({ replicas }: StatusView, columns: number, styles: Styles)
     );
     const peerDisk = all.length === 1 && all[0]?.peerDisk;
     if (peerDisk) kinds.push(`${printable(peerDisk)} on its peer`);
-    const isWhole = all.every((copy) => replicaPhrase(copy) === UP_TO_DATE);
+    const isUpToDate = all.every((copy) => replicaPhrase(copy) === UP_TO_DATE);
+    const differingKib = Math.max(...all.map((copy) => (copy.peerDisk === 'UpToDate' ? copy.differingKib : 0)));
+    if (isUpToDate && differingKib > 0) kinds.push(`${differingKib} KiB differ`);
+    if (all.some(({ paused }) => paused)) kinds.push('paused');
+    if (all.some(({ verifying }) => verifying)) kinds.push('verifying (keep both nodes running until it ends)');
+    const isWhole = isUpToDate && differingKib === 0;
     return fact('Data', `${resource}: ${kinds.join('; ')}`, columns, styles, isWhole ? undefined : styles.warn);
   });
 }
@@ -122,7 +127,7 @@ const UP_TO_DATE = 'up to date on';
 
 /** Describes a replica's state as a phrase that is followed by node names. */
 function replicaPhrase({ disk, connection, donePercent, outdated }: Copy): string {
-  if (connection === 'StandAlone')
+  if (connection === 'StandAlone' && disk !== 'Diskless')
     return outdated ? 'Outdated and diverged (StandAlone) on' : 'diverged (StandAlone) on';
   if (donePercent !== null) return disk === 'UpToDate' ? UP_TO_DATE : 'syncing to';
   if (outdated && (disk === 'UpToDate' || disk === 'Consistent')) return 'Outdated on';

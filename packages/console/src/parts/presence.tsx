@@ -13,7 +13,7 @@ export function FailCountBadge({ count }: { readonly count: number }) {
 
 /** Uses DRBD's own state names in every language, so that they match the output of `drbdadm`. */
 function Replica({
-  replica: { disk, connection, donePercent, frozen, outdated },
+  replica: { disk, connection, donePercent, frozen, outdated, verifying },
 }: {
   readonly replica: ReplicaStatus;
 }) {
@@ -21,7 +21,7 @@ function Replica({
   const state = outdated && (disk === 'UpToDate' || disk === 'Consistent') ? 'Outdated' : disk;
   return (
     <span class="replica">
-      {[state, connection, ...(frozen ? [t.suspended] : [])].join(' · ')}
+      {[state, connection, ...(frozen ? [t.suspended] : []), ...(verifying ? [t.verifying] : [])].join(' · ')}
       {donePercent === null ? null : (
         <span>
           <progress max={100} value={donePercent} aria-label={t.synchronized} /> {Math.floor(donePercent)} %

@@ -143,6 +143,7 @@ export const english = {
     lastSeenAs: (role: string) => `last seen ${role}`,
     failCount: (count: string) => `fail count ${count}`,
     suspended: 'I/O suspended',
+    verifying: 'Verifying',
     synchronized: 'Resynchronization',
   },
   disagreements: 'The nodes disagree about the cluster state',

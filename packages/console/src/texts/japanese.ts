@@ -139,6 +139,7 @@ export const japanese: Wording = {
     lastSeenAs: (role) => `最終確認時は${role}`,
     failCount: (count) => `故障回数 ${count}`,
     suspended: 'I/O 一時停止中',
+    verifying: '照合中',
     synchronized: '再同期',
   },
   disagreements: 'ノードによって見え方が異なります',

@@ -2,11 +2,11 @@
 
 import { type ReplicatedDisk, replicatedDisks } from '@nyx/config';
 import type { ReplicaStatus, Warning } from '@nyx/contract';
-import type { DetailedWarning } from '@nyx/contract/problems';
+import { type DetailedWarning, nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
 import { listedInFull, t } from '@nyx/foundation';
 import { isOnline } from '../replicated/machines/node-machine.ts';
 import { claimantOf } from '../replicated/state/overrides.ts';
-import { hasLostDisk, isInSync, nodeAheadOf } from '../replicated/state/volume-standing.ts';
+import { isInSync, nodeAheadOf } from '../replicated/state/volume-standing.ts';
 import { warning } from '../reporting/warning.ts';
 import type { StatusInput } from './view-input.ts';
 
@@ -14,9 +14,26 @@ const replicasOf = ({ state }: StatusInput, disk: ReplicatedDisk): ReplicaStatus
   state.nodes.filter(isOnline).flatMap(({ name: node, replicas }) => {
     const copy = replicas.find(({ name }) => name === disk.name);
     if (!copy) return [];
-    const { name: _name, primary: _primary, peerDisk = null, frozen = false, ...shown } = copy;
+    const {
+      name: _name,
+      primary: _primary,
+      peerDisk = null,
+      frozen = false,
+      paused = false,
+      verifying = false,
+      ...shown
+    } = copy;
     const holder = claimantOf(state, disk.resource) ?? nodeAheadOf(state, disk, node) ?? node;
-    return { resource: disk.resource, node, ...shown, peerDisk, frozen, outdated: holder !== node && !isInSync(copy) };
+    return {
+      resource: disk.resource,
+      node,
+      ...shown,
+      peerDisk,
+      frozen,
+      paused,
+      verifying,
+      outdated: holder !== node && !isInSync(copy),
+    };
   });
 
 const disksOf = ({ configuration }: StatusInput): readonly ReplicatedDisk[] =>
@@ -28,12 +45,43 @@ export const replicaStatuses = (input: StatusInput): ReplicaStatus[] =>
 export const replicaWarnings = (input: StatusInput): DetailedWarning[] =>
   disksOf(input).flatMap((disk) => {
     const copies = replicasOf(input, disk);
-    return [...splitBrainWarnings(disk, copies), ...copies.flatMap((copy) => lostDiskWarnings(disk, copy, copies))];
+    return [
+      ...splitBrainWarnings(disk, copies),
+      ...differenceWarnings(disk, copies),
+      ...copies.flatMap((copy) => lostDiskWarnings(disk, copy, copies)),
+    ];
   });
+
+const hasNoDisk = ({ disk }: ReplicaStatus): boolean => disk === 'Diskless' || disk === 'Failed';
+
+/** A replica also has no disk while DRBD starts or stops, but is then `StandAlone`. */
+const hasFailedDisk = (copy: ReplicaStatus): boolean => hasNoDisk(copy) && copy.connection !== 'StandAlone';
+
+/** Returns why a volume with these replicas has no second usable one, and what restores it. */
+export function redundancyAdvice(copies: readonly ReplicaStatus[]): Pick<ProblemDraft, 'causes' | 'nextStep'> {
+  const failed = copies.find(hasNoDisk);
+  if (failed) return { nextStep: nextStepOf(t`Repair or replace the disk on ${failed.node}.`) };
+  const synchronizing = copies.filter(({ donePercent }) => donePercent !== null);
+  const target = synchronizing.find(({ disk }) => disk !== 'UpToDate') ?? synchronizing[0];
+  if (target?.paused)
+    return {
+      causes: [t`The resynchronization is paused at ${target.donePercent} %.`],
+      nextStep: nextStepOf(t`Unless it waits for another volume, run on both nodes: drbdadm resume-sync all`),
+    };
+  const isConnected = copies.length > 0 && copies.every(({ connection }) => connection === 'Connected');
+  return {
+    causes: [target && t`The resynchronization is at ${target.donePercent} %.`],
+    nextStep: nextStepOf(
+      target || isConnected
+        ? t`Wait until the resynchronization has ended, and keep both nodes running.`
+        : t`Reconnect the other replica, and wait until it has synchronized.`,
+    ),
+  };
+}
 
 /** DRBD does not reconnect after a split brain, because that would discard the changes on one replica. */
 function splitBrainWarnings({ resource, name }: ReplicatedDisk, copies: readonly ReplicaStatus[]): Warning[] {
-  if (copies.every(({ connection }) => connection !== 'StandAlone')) return [];
+  if (copies.every((copy) => copy.connection !== 'StandAlone' || hasNoDisk(copy))) return [];
   const changes = copies.map(({ node, differingKib }) => t`${node} has ${differingKib} KiB of unreplicated changes`);
   return [
     warning(
@@ -44,12 +92,29 @@ function splitBrainWarnings({ resource, name }: ReplicatedDisk, copies: readonly
   ];
 }
 
+/** A verification marks the blocks that differ, and leaves both disks `UpToDate`. */
+function differenceWarnings({ resource, name }: ReplicatedDisk, copies: readonly ReplicaStatus[]): DetailedWarning[] {
+  const compared = copies.filter(
+    ({ disk, peerDisk, donePercent }) => disk === 'UpToDate' && peerDisk === 'UpToDate' && donePercent === null,
+  );
+  const differingKib = Math.max(0, ...compared.map((copy) => copy.differingKib));
+  if (differingKib === 0) return [];
+  const differs = warning(
+    'NYX_CLUSTER_DATA_DIFFERS',
+    t`a verification has found ${differingKib} KiB that differ between the replicas of ${resource}`,
+    copies.some(({ verifying }) => verifying)
+      ? t`DRBD cannot tell which copy is right. Back up the data, and wait until the verification has ended.`
+      : t`DRBD cannot tell which copy is right. Back up the data first. If the promoted node's copy is right, run on the other node: drbdadm invalidate ${name}. If the other copy is right, run on the promoted node: nyxctl move ${resource} && drbdadm invalidate ${name}`,
+  );
+  return [{ ...differs, problem: { identity: [differs.code, resource] } }];
+}
+
 function lostDiskWarnings(
   { name }: ReplicatedDisk,
   copy: ReplicaStatus,
   copies: readonly ReplicaStatus[],
 ): DetailedWarning[] {
-  if (!hasLostDisk(copy)) return [];
+  if (!hasFailedDisk(copy)) return [];
   const { resource, node } = copy;
   const lost = warning(
     'NYX_CLUSTER_DATA_DISK_LOST',

@@ -13,6 +13,7 @@ const copy = (disk: string, connection = 'Connected'): ReplicatedCopy => ({
   name: 'r0',
   disk,
   connection,
+  ...(connection === 'Connected' && { peerDisk: 'UpToDate' }),
   donePercent: null,
   differingKib: 0,
 });
@@ -70,4 +71,9 @@ test('logs a disconnected replica only once', () => {
   expect(journalOf([copy('UpToDate', 'Connecting'), parted, { ...parted, differingKib: 4 }])).toEqual([
     'beta stopped replicating r0: DRBD is disconnected (StandAlone), possibly after a split brain',
   ]);
+});
+
+test.each(['Connecting', 'Connected'])('does not log a split-brain disk as up to date while it is %s', (connection) => {
+  const attached = { ...copy('UpToDate', connection), peerDisk: 'Outdated' };
+  expect(journalOf([copy('Diskless', 'StandAlone'), attached])).toEqual([]);
 });

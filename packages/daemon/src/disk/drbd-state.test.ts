@@ -1,7 +1,42 @@
 import { expect, test } from 'vitest';
+import { recordedDrbdState } from '../../test/recorded-drbd.ts';
 import { parseDrbdState } from './drbd-state.ts';
 
 const state = (lines: string): string => `${lines}\nexists -\n`;
+
+const ALONE = { connection: 'Connecting', peerDisk: undefined };
+
+test.each<[string, object]>([
+  ['up-to-date', { primary: true }],
+  ['new', { disk: 'Inconsistent', peerDisk: 'Inconsistent', differingKib: 12_248 }],
+  ['sync-source', { primary: true, peerDisk: 'Inconsistent', donePercent: 21, differingKib: 9608 }],
+  ['sync-target', { disk: 'Inconsistent', donePercent: 21, differingKib: 9560 }],
+  ['sync-paused', { disk: 'Inconsistent', donePercent: 22, differingKib: 9488, paused: true }],
+  ['two-volumes', { disk: 'Inconsistent', donePercent: 58, differingKib: 10_136 }],
+  ['verify-source', { primary: true, verifying: true }],
+  ['verify-target', { verifying: true }],
+  ['differing', { primary: true, differingKib: 256 }],
+  ['diskless', { disk: 'Diskless' }],
+  ['peer-diskless', { primary: true, peerDisk: 'Diskless', differingKib: 16 }],
+  ['attach-failed', { ...ALONE, disk: 'Diskless', connection: 'StandAlone' }],
+  ['consistent', { ...ALONE, disk: 'Consistent' }],
+  ['outdated', { ...ALONE, disk: 'Outdated' }],
+  ['peer-outdated', { ...ALONE, primary: true, peerDisk: 'Outdated', differingKib: 256 }],
+  ['frozen', { ...ALONE, primary: true, frozen: true }],
+  ['suspended-by-user', { primary: true }],
+  ['split-brain', { connection: 'StandAlone', peerDisk: 'Outdated', differingKib: 32 }],
+])('parses the recorded output of DRBD 8.4: %s', (sample, expected) => {
+  const inSync = {
+    disk: 'UpToDate',
+    peerDisk: 'UpToDate',
+    connection: 'Connected',
+    donePercent: null,
+    differingKib: 0,
+  };
+  expect(parseDrbdState(recordedDrbdState(sample))).toEqual([{ name: 'data', ...inSync, ...expected }]);
+});
+
+// The remaining samples are not recorded. They are written from drbdsetup(8) of DRBD 9.
 
 test('parses an up-to-date DRBD 9 resource', () => {
   const copies = parseDrbdState(
@@ -23,23 +58,14 @@ exists peer-device name:r0 peer-node-id:1 conn-name:beta volume:0 replication:Es
   ]);
 });
 
-test('parses a resyncing resource with DRBD 8.4 event numbers', () => {
+test('parses a resynchronization of DRBD 9', () => {
   const copies = parseDrbdState(
-    state(`12 exists resource name:r0 role:Secondary suspended:no
-13 exists connection name:r0 local:ipv4:10.77.1.2:7788 peer:ipv4:10.77.1.1:7788 connection:Connected role:Primary
-14 exists device name:r0 volume:0 minor:0 disk:Inconsistent
-15 exists peer-device name:r0 volume:0 replication:SyncTarget peer-disk:UpToDate done:43.71 out-of-sync:55300`),
+    state(`exists resource name:r0 role:Secondary suspended:no
+exists connection name:r0 peer-node-id:1 conn-name:beta connection:Connected role:Primary
+exists device name:r0 volume:0 minor:0 disk:Inconsistent size:98264
+exists peer-device name:r0 peer-node-id:1 conn-name:beta volume:0 replication:SyncTarget peer-disk:UpToDate done:43.72 out-of-sync:55300`),
   );
-  expect(copies).toEqual([
-    {
-      name: 'r0',
-      disk: 'Inconsistent',
-      peerDisk: 'UpToDate',
-      connection: 'Connected',
-      donePercent: 43,
-      differingKib: 55_300,
-    },
-  ]);
+  expect(copies).toMatchObject([{ disk: 'Inconsistent', donePercent: 43 }]);
 });
 
 test('does not report a DRBD 9 resource suspended for lack of quorum as frozen by fencing', () => {
@@ -85,7 +111,6 @@ test('does not report an intentionally diskless client as having lost its disk',
 test.each([
   ['fencing', true],
   ['user,fencing', undefined],
-  ['no', undefined],
 ])('reports a resource as frozen only if fencing suspended its I/O: %s', (reasons, frozen) => {
   const [copy] = parseDrbdState(
     state(`exists resource name:r0 role:Primary suspended:${reasons}

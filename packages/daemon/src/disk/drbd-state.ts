@@ -54,6 +54,25 @@ function bestPeerDisk(peerDevices: readonly Words[]): string {
   return [...DISKS, 'UpToDate'].findLast((state) => disks.includes(state)) ?? 'DUnknown';
 }
 
+/** The replication states of a resynchronization, from the exchange of the bitmaps on. */
+const SYNCHRONIZING = /^(StartingSync|WFBitMap|WFSyncUUID|Sync|PausedSync)/;
+
+const total = (all: readonly Words[], key: string): number =>
+  all.flatMap((each) => numberOf(each, key)).reduce((sum, value) => sum + value, 0);
+
+/**
+ * Returns the share of the data that the peer furthest behind has in common with this host, or `null` unless a
+ * resynchronization runs. DRBD 8.4 prints no progress of its own.
+ */
+function donePercentOf(devices: readonly Words[], peerDevices: readonly Words[]): number | null {
+  const synchronizing = peerDevices.filter((each) => SYNCHRONIZING.test(each.get('replication') ?? ''));
+  if (synchronizing.length === 0) return null;
+  const peers = Map.groupBy(synchronizing, (each) => each.get('conn-name'));
+  const missingKib = Math.max(...[...peers.values()].map((volumes) => total(volumes, 'out-of-sync')));
+  const sizeKib = total(devices, 'size');
+  return missingKib >= sizeKib ? 0 : Math.floor((100 * (sizeKib - missingKib)) / sizeKib);
+}
+
 /**
  * Returns the state of each DRBD resource on this host. Skips unparsable lines, resources that are still being
  * configured (no disk or no peer yet), and resources for which this host is an intentionally diskless client.
@@ -70,7 +89,7 @@ export function parseDrbdState(text: string): readonly ReplicatedCopy[] {
     .filter((name) => !states(of('device', name), 'client').includes('yes'))
     .map((name) => {
       const peerDevices = of('peer-device', name);
-      const done = peerDevices.flatMap((each) => numberOf(each, 'done'));
+      const replication = states(peerDevices, 'replication');
       const missing = peerDevices.flatMap((each) => numberOf(each, 'out-of-sync'));
       const peerDisk = bestPeerDisk(peerDevices);
       return {
@@ -79,7 +98,9 @@ export function parseDrbdState(text: string): readonly ReplicatedCopy[] {
         ...(peerDisk === 'DUnknown' ? {} : { peerDisk }),
         ...(states(of('resource', name), 'role').includes('Primary') ? { primary: true } : {}),
         connection: worst(CONNECTIONS, states(of('connection', name), 'connection'), 'Connected'),
-        donePercent: done.length === 0 ? null : Math.floor(Math.min(...done)),
+        donePercent: donePercentOf(of('device', name), peerDevices),
+        ...(replication.some((state) => state.startsWith('PausedSync')) ? { paused: true } : {}),
+        ...(replication.some((state) => state.startsWith('Verify')) ? { verifying: true } : {}),
         differingKib: Math.max(0, ...missing),
         // Report the DRBD resource as frozen only if fencing is the sole reason for its suspended I/O. The cluster must
         // not resume I/O that is also suspended for another reason, for example by an operator.

@@ -1,7 +1,9 @@
 /** Tests parsing of DRBD volumes and counters from DRBD 8.4 and 9 output. */
 import { expect, test } from 'vitest';
+import { recordedDrbdState } from '../../test/recorded-drbd.ts';
 import { parseDrbdVolumes } from './drbd-volumes.ts';
 
+/** Not recorded: written from drbdsetup(8) of DRBD 9. */
 const NINE = `exists resource name:r0 role:Primary suspended:no write-ordering:flush
 exists connection name:r0 peer-node-id:1 conn-name:beta connection:Connected role:Secondary congested:no
 exists device name:r0 volume:0 minor:0 disk:UpToDate client:no quorum:yes size:1048508 read:1032 written:4112 al-writes:1 bm-writes:0 upper-pending:0 lower-pending:2 al-suspended:no blocked:no
@@ -26,13 +28,10 @@ test("reports each volume's state, its resource's role and its peer devices", ()
   ]);
 });
 
-test('leaves fields empty that DRBD 8.4 does not report', () => {
-  const text = `exists resource name:r0 role:Secondary suspended:no
-exists connection name:r0 local:ipv4:10.0.1.1:7789 peer:ipv4:10.0.1.2:7789 connection:Connected role:Primary
-exists device name:r0 volume:0 minor:0 disk:UpToDate
-exists peer-device name:r0 local:ipv4:10.0.1.1:7789 peer:ipv4:10.0.1.2:7789 volume:0 replication:Established peer-disk:UpToDate
-`;
-  expect(parseDrbdVolumes(text, ['r0'])).toMatchObject([
-    { role: 'Secondary', quorate: null, copies: [{ nodeId: '', role: 'Primary', disk: 'UpToDate' }] },
+test('parses the recorded output of DRBD 8.4, which has no quorum', () => {
+  const copies = [{ nodeId: '0', role: 'Primary', disk: 'UpToDate' }];
+  expect(parseDrbdVolumes(recordedDrbdState('two-volumes'), ['data'])).toMatchObject([
+    { volume: '0', role: 'Secondary', disk: 'UpToDate', quorate: null, counters: { size: 12_248 }, copies },
+    { volume: '1', disk: 'Inconsistent', copies },
   ]);
 });

@@ -28,7 +28,8 @@ const PROGRESS_EVERY_MS = 10_000;
  */
 const RESET_CONNECTION = 'drbdadm disconnect --force "$0"; drbdadm connect "$0"';
 
-const isWhole = ({ disk, connection }: ReplicatedCopy): boolean => disk === 'UpToDate' && connection === 'Connected';
+const isWhole = ({ disk, connection, differingKib, verifying }: ReplicatedCopy): boolean =>
+  disk === 'UpToDate' && connection === 'Connected' && differingKib === 0 && !verifying;
 
 export class DrbdWatch implements ReplicationPort {
   readonly #program: string;

@@ -342,6 +342,12 @@ export const CLUSTER_ERRORS = {
       'The primary of a replicated disk has lost its peer. I/O is suspended until it is certain that the peer has not been promoted too.',
     remedy: 'If the peer is powered off and cannot be fenced, run: nyxctl recover',
   },
+  NYX_CLUSTER_DATA_DIFFERS: {
+    meaning:
+      'A verification has found blocks that differ between the replicas of a DRBD volume. Failover remains possible.',
+    remedy:
+      'DRBD cannot tell which copy is right. Back up the data, and then choose a copy as described in docs/guides/drbd.md.',
+  },
   NYX_CLUSTER_DATA_PARTED: {
     meaning:
       'A replicated disk is no longer replicating: both nodes wrote to it while disconnected (split brain), or it was disconnected manually.',

@@ -61,6 +61,10 @@ export const ReplicatedCopy = ReadonlyFields({
   connection: Text,
   /** The progress of a resync, or `null` if none is running. */
   donePercent: NumOrNull,
+  /** True if the resync is paused. */
+  paused: Type.Optional(Flag),
+  /** True while DRBD compares the replicas (`drbdadm verify`). */
+  verifying: Type.Optional(Flag),
   /** The amount of out-of-sync data known to this node. */
   differingKib: Type.Number({ minimum: 0 }),
   /** True if I/O is suspended because the peer was lost and this node has not yet claimed the up-to-date data. */

@@ -11,6 +11,7 @@ import {
   type OutageCause,
   type RecordedGap,
 } from '../../reporting/service-events.ts';
+import { redundancyAdvice } from '../replica-status.ts';
 import type { HealthFacts } from './health-facts.ts';
 import { type StatedCondition, stateSentence } from './wording.ts';
 
@@ -228,6 +229,7 @@ export function withGaps(facts: HealthFacts, problems: readonly ProblemDraft[]):
         gap.cause === 'scheduler' ? t`Predicted after that failure: ${renderPhrase(gap.why)}` : renderPhrase(gap.why),
       ],
       nextStep: gapStep(gap),
+      ...(gap.cause === 'replica' && replicaGapAdvice(facts, gap)),
       services: facts.servicesWith(gap.resources),
       nodes: [gap.node],
     }),
@@ -235,6 +237,14 @@ export function withGaps(facts: HealthFacts, problems: readonly ProblemDraft[]):
   if (facts.status.nodes.length > 1 || own.length > 0) return [...extended, ...own];
   const summary = t`The cluster has only one node.`;
   return [...extended, { kind: 'failover', identity: [], state: 'no-redundancy', summary, nextStep: inviteStep() }];
+}
+
+/** Such a gap is a problem of its own only while the volume has no promotion claim. */
+function replicaGapAdvice({ status }: HealthFacts, { resources, why }: RecordedGap) {
+  const { causes = [], nextStep } = redundancyAdvice(
+    status.replicas.filter(({ resource }) => resources.includes(resource)),
+  );
+  return { causes: [renderPhrase(why), ...causes], nextStep };
 }
 
 const inviteStep = (): NextStep => nextStepOf(t`To add a node, run: nyxctl invitation create`);

@@ -5,6 +5,7 @@ import { BY_CONFIGURATION, type Override, type ResourceStatus } from '@nyx/contr
 import { nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
 import { listed, t } from '@nyx/foundation';
 import { describeOutageCause } from '../../reporting/service-events.ts';
+import { redundancyAdvice } from '../replica-status.ts';
 import type { HealthFacts } from './health-facts.ts';
 import { cleanupStep, explainStep } from './outage-problems.ts';
 import { stateSentence } from './wording.ts';
@@ -62,12 +63,12 @@ const OVERRIDE_PROBLEMS: Record<Override['kind'], (facts: HealthFacts, override:
       nodes: node === null ? [] : [node],
     };
   },
-  promotion: ({ servicesWith }, { node, resource, at }) => ({
+  promotion: ({ servicesWith, status }, { node, resource, at }) => ({
     kind: 'data',
     identity: [resource, at],
     state: 'no-redundancy',
     summary: t`Only ${node ?? ''} has up-to-date data for ${resource ?? ''}.`,
-    nextStep: nextStepOf(t`Reconnect the other replica, and wait until it has synchronized.`),
+    ...redundancyAdvice(status.replicas.filter((copy) => copy.resource === resource)),
     services: servicesWith([resource ?? '']),
     nodes: [node ?? ''],
   }),

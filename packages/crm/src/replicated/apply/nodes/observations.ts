@@ -123,7 +123,9 @@ function replicaEventCode(before: ReplicatedCopy, copy: ReplicatedCopy) {
   const { disk, connection } = copy;
   if (connection === 'StandAlone' && before.connection !== connection) return 'replica-disconnected';
   if (disk === before.disk) return null;
-  if (disk === 'UpToDate') return 'replica-up-to-date';
+  // A disk that has written alone attaches as `UpToDate`, even after a split brain. Only the handshake with its peer proves it.
+  if (disk === 'UpToDate')
+    return connection === 'Connected' && copy.peerDisk === 'UpToDate' ? 'replica-up-to-date' : null;
   if (disk === 'Inconsistent') return 'replica-synchronizing';
   if (disk === 'Outdated') return 'replica-outdated';
   return before.disk === 'UpToDate' && hasLostDisk(copy) ? 'replica-diskless' : null;

@@ -1,0 +1,56 @@
+/** Tests the problems and the advice for each state of a DRBD volume. */
+import type { InputBody } from '@nyx/crm/core';
+import { expect, it } from 'vitest';
+import { ReferenceCluster } from '../../src/managed/matrix/reference-cluster.ts';
+
+type Copy = Partial<Extract<InputBody, { type: 'copies' }>['copies'][number]>;
+
+const IN_SYNC = {
+  name: 'data',
+  disk: 'UpToDate',
+  peerDisk: 'UpToDate',
+  connection: 'Connected',
+  donePercent: null,
+  differingKib: 0,
+};
+
+/** Returns the status after both nodes have reported `both`, with `disk` as the disk of the idle node. */
+function statusWith(disk: string, both: Copy, idle: Copy = {}) {
+  const run = new ReferenceCluster('bmc', 'node-1');
+  run.active.manager?.take({ type: 'copies', copies: [{ ...IN_SYNC, ...both, primary: true, peerDisk: disk }] });
+  run.idle.manager?.take({ type: 'copies', copies: [{ ...IN_SYNC, ...both, ...idle, disk }] });
+  run.runFor(5000);
+  return run.active.manager?.core.status();
+}
+
+it.each<[string, Parameters<typeof statusWith>, RegExp]>([
+  ['a resynchronization', ['Inconsistent', { donePercent: 21, differingKib: 9 }], /is at 21 %.*Wait until/],
+  ['a paused one', ['Inconsistent', { donePercent: 21, paused: true }], /paused at 21 %.*resume-sync/],
+  ['a failed disk', ['Diskless', {}], /drbdadm attach data/],
+  ['a failed disk without a connection', ['Diskless', { connection: 'Connecting' }], /drbdadm attach data/],
+  [
+    'a disk that could not be attached',
+    ['Diskless', { connection: 'Connecting' }, { connection: 'StandAlone' }],
+    /replace the disk on node-2/,
+  ],
+  ['a first finding', ['UpToDate', { differingKib: 4, verifying: true }], /until the verification has ended/],
+  ['differing blocks', ['UpToDate', { differingKib: 4 }], /cannot tell.*Back up.*invalidate.*move data.*invalidate/],
+])('%s has its own advice', (_, reports, advice) => {
+  const problems = JSON.stringify(statusWith(...reports)?.verdict.problems);
+  expect(problems).toMatch(advice);
+  expect(problems).not.toMatch(/Reconnect|split brain/);
+});
+
+it('a verification is shown, and is no problem', () => {
+  expect(statusWith('UpToDate', { verifying: true })).toMatchObject({
+    verdict: { problems: [] },
+    replicas: [{ verifying: true }, { verifying: true }],
+  });
+});
+
+it('differing blocks do not prevent a failover', () => {
+  expect(statusWith('UpToDate', { differingKib: 4 })).toMatchObject({
+    verdict: { state: 'degraded' },
+    takeoverGaps: [],
+  });
+});
