@@ -14,6 +14,7 @@ import {
 import { type DiskHost, prepareReplica } from './replicated-disk.ts';
 
 const ADDRESSES = { alpha: '10.77.1.1', beta: '10.77.1.2' };
+const LINK = '/dev/disk/by-path/pci-0000:00:05.0';
 
 interface Host {
   /** The version code of the loaded kernel module, or 0. The installed module is version 9. */
@@ -67,6 +68,8 @@ class Pair {
         if (!own.isKernelSet) this.done.push(`${name}: ${setting}=${value}`);
         own.isKernelSet = true;
       },
+      deviceOf: async (disk) => (disk === LINK ? '/dev/sdb' : disk),
+      sharedSecret: async () => 'secret',
       pause: async () => {},
     };
   }
@@ -88,6 +91,7 @@ class Pair {
       addresses: ADDRESSES,
       overwrite: false,
       isInUse: false,
+      hasPeerData: true,
       ...change,
     });
 }
@@ -102,6 +106,7 @@ function answer(own: Host, other: Host, program: string, words: readonly string[
       return `DRBD_KERNEL_VERSION_CODE=${own.loaded}\nDRBDADM_VERSION_CODE=0x091600\n`;
     case 'modinfo --field=version':
       return '9.2.12\n';
+    case 'drbdadm attach':
     case 'drbdadm --dry-run':
       return '';
     case 'drbdsetup events2':
@@ -211,6 +216,41 @@ test.each([
   expect(pair.done).toEqual([]);
 });
 
+const dataFile = async (pair: Pair) => (await pair.host('beta').resourceFiles()).data;
+const REPLACEMENT = { device: '/dev/sdc', isInUse: true };
+const CREATED = 'beta: drbdadm create-md --force data';
+
+test('leaves a file as it is if it has another name of the same disk', async () => {
+  const pair = await replicated();
+  const before = await dataFile(pair);
+  await pair.prepare('beta', { device: LINK, isInUse: true });
+  expect(await dataFile(pair)).toBe(before);
+});
+
+test.each([
+  ['up', new Map([['data', 'Diskless']]), [CREATED, 'beta: drbdadm attach data']],
+  ['down', new Map(), [CREATED]],
+])('replaces only the disk in the file, and leaves DRBD %s', async (_, copies, steps) => {
+  const pair = await replicated();
+  const edited = `# disk /dev/old;\n${await dataFile(pair)}`;
+  pair.restart('beta', { copies, hasFiles: false, files: { data: edited } });
+  await pair.prepare('beta', REPLACEMENT);
+  expect([pair.done, await dataFile(pair)]).toEqual([steps, edited.replace('sdb', 'sdc')]);
+});
+
+test.each<[string, Partial<Host>, object, string]>([
+  ['is attached', { copies: new Map([['data', 'UpToDate']]) }, {}, 'already exists'],
+  ['may have the only data', {}, { hasPeerData: false }, 'no other replica'],
+  ['may only be unreadable', { metadata: new Set() }, { device: '/dev/sdb', hasPeerData: false }, 'no other replica'],
+  ['would give way to another replica', { metadata: new Set(['/dev/sdc']) }, { overwrite: true }, 'contains data'],
+])('does not replace a disk that %s', async (_, host, request, message) => {
+  const pair = await replicated();
+  const before = await dataFile(pair);
+  pair.restart('beta', { hasFiles: false, ...host });
+  await expect(pair.prepare('beta', { ...REPLACEMENT, ...request })).rejects.toThrow(message);
+  expect([pair.done, await dataFile(pair)]).toEqual([[], before]);
+});
+
 test('identifies a volume by its DRBD resource name and never replaces another resource', () => {
   const document = `cluster: nyx
 nodes:
@@ -278,7 +318,7 @@ test.skipIf(!existsSync(DRBDADM)).each([
 ])('drbdadm accepts the resource file for DRBD %s (loaded: %s)', async (version, loaded, addresses, calls) => {
   const pair = new Pair();
   pair.restart('beta', { loaded });
-  await pair.prepare('beta', { addresses });
+  await pair.prepare('beta', { addresses, device: LINK });
   const { data = '' } = await pair.host('beta').resourceFiles();
   const directory = mkdtempSync(join(tmpdir(), 'nyx-drbdadm-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
@@ -293,7 +333,7 @@ test.skipIf(!existsSync(DRBDADM)).each([
     },
   );
   expect(status, stderr).toBe(0);
-  for (const call of calls) expect(stdout).toMatch(call);
+  for (const call of [...calls, LINK, '--verify-alg=sha256', '--shared-secret=secret']) expect(stdout).toMatch(call);
   expect(data.includes('never been run')).toBe(version.startsWith('9'));
 });
 

@@ -14,6 +14,10 @@ export interface DiskHost {
   /** Returns the contents of the DRBD resource files, keyed by file name without `.res`. */
   resourceFiles(): Promise<Readonly<Record<string, string>>>;
   writeResourceFile(name: string, text: string): Promise<void>;
+  /** Returns the device that a name leads to, or `null` if there is none. */
+  deviceOf(name: string): Promise<string | null>;
+  /** Returns the volume's shared secret, which is the same on both hosts. */
+  sharedSecret(): Promise<string>;
   /** Sets a sysctl immediately and persistently, unless it is set already. */
   setKernel(setting: string, value: string): Promise<void>;
   pause(): Promise<void>;
@@ -34,6 +38,8 @@ export interface ReplicaRequest {
   readonly isInUse: boolean;
   /** Asked before this host initializes the volume. If it resolves with true, the volume is left to the other host. */
   readonly isLeftToPeer?: () => Promise<boolean>;
+  /** True if the cluster knows the other replica to be complete and not outdated, so that this host's disk may be replaced. */
+  readonly hasPeerData: boolean;
 }
 
 export interface PreparedReplica {
@@ -41,6 +47,8 @@ export interface PreparedReplica {
   readonly device: string;
   /** True if both replicas are set up and one of them has initial data. */
   readonly isReady: boolean;
+  /** True if the disk is new, and the cluster has yet to start DRBD on it. */
+  readonly awaitsStart?: boolean;
   /** The major version of the kernel module. */
   readonly version: 8 | 9;
 }
@@ -56,6 +64,10 @@ const NOTHING_WRITTEN = 'Inconsistent/Inconsistent';
 
 const minorIn = (text: string): number => Number(/^\s*device \/dev\/drbd(\d+);/m.exec(text)?.[1] ?? Number.NaN);
 
+const DISK_SETTING = /(?<=^[^#\n]*)(?<![\w-])disk\s+"?(\/[^";\s]+)"?\s*;/gm;
+
+const diskSetting = (device: string): string => (/^[\w/.-]+$/.test(device) ? `disk ${device};` : `disk "${device}";`);
+
 function freeMinor(files: Readonly<Record<string, string>>): number {
   const taken = new Set(Object.values(files).map(minorIn));
   let minor = 0;
@@ -70,11 +82,12 @@ async function moduleVersion(host: DiskHost): Promise<8 | 9> {
   return major >= 9 ? 9 : 8;
 }
 
-/** Returns the DRBD resource file for both hosts. `docs/guides/drbd.md` explains each setting. */
+/** Returns this host's DRBD resource file. `docs/guides/drbd.md` explains each setting. */
 export function resourceText(
-  { name, device, addresses }: Omit<ReplicaRequest, 'overwrite' | 'isInUse'>,
+  { name, device, addresses }: Pick<ReplicaRequest, 'name' | 'device' | 'addresses'>,
   minor: number,
   version: 8 | 9,
+  secret: string,
 ): string {
   const only = (wanted: 8 | 9, text: string): string => (version === wanted ? text : '');
   const hosts = Object.entries(addresses).map(
@@ -83,7 +96,7 @@ export function resourceText(
   );
   return `${only(9, `# ${DRBD_9_UNTESTED}\n`)}resource ${name} {
   device /dev/drbd${minor};
-  disk ${device};
+  ${diskSetting(device)}
   meta-disk internal;
   disk { on-io-error detach; ${only(8, `${FENCING} `)}}${only(9, '\n  options { auto-promote no; }')}
   handlers { fence-peer "/run/nyx/programs/drbd-fence-peer ${name}"; }
@@ -91,54 +104,110 @@ export function resourceText(
     protocol C;${only(9, `\n    ${FENCING}`)}
     after-sb-0pri discard-zero-changes;
     after-sb-1pri discard-secondary;
+    verify-alg sha256;
+    cram-hmac-alg sha256;
+    shared-secret "${secret}";
   }
 ${hosts.join('')}}
 `;
 }
 
 /**
- * Extracts the `device`, `disk` and `address` settings from a DRBD resource file. Only these are compared with the
+ * Extracts the `device` and `address` settings from a DRBD resource file. Only these and the disk are compared with the
  * requested setup, so the operator may change all others.
  */
-const placesIn = (text: string): string => text.match(/\b(?:device|disk|address) [^{;\n]+;/g)?.join() ?? '';
+const placesIn = (text: string): string => text.match(/\b(?:device|address) [^{;\n]+;/g)?.join() ?? '';
 
 /** Returns the signatures found on a disk, such as `ext4`. */
 const contentsOf = async (host: DiskHost, device: string): Promise<readonly string[]> =>
   (await host.ask('wipefs', ['--noheadings', '--output', 'TYPE', device])).split(/\s+/).filter(Boolean);
 
+/** An existing resource file. */
+interface KnownFile {
+  readonly text: string;
+  /** True if it names the requested disk, by any of its names. */
+  readonly hasDisk: boolean;
+}
+
+/** Throws unless the file differs from `expected` at most in a disk that `mayReplace` allows to be replaced. */
+async function checkedFile(
+  host: DiskHost,
+  { name, device }: ReplicaRequest,
+  text: string,
+  expected: string,
+  mayReplace: boolean,
+): Promise<KnownFile> {
+  const [disk, ...others] = [...text.matchAll(DISK_SETTING)].map(([, path]) => path);
+  if (disk === undefined || others.length > 0 || placesIn(text) !== placesIn(expected))
+    throw new NyxError(
+      'NYX_CLI_FILE_EXISTS',
+      `/etc/drbd.d/${name}.res already exists for a different link or layout.`,
+      {
+        remedy:
+          'Use --link to select the link in the existing DRBD resource file, or choose another name with --name. If no volume uses the file, delete it.',
+      },
+    );
+  const hasDisk = ((await host.deviceOf(disk)) ?? disk) === ((await host.deviceOf(device)) ?? device);
+  if (hasDisk || mayReplace) return { text, hasDisk };
+  throw new NyxError('NYX_CLI_FILE_EXISTS', `/etc/drbd.d/${name}.res already exists for the disk ${disk}.`, {
+    remedy:
+      'To add a volume, choose another name with --name. To replace a working disk, first put this node in standby. If no volume uses the file, delete it.',
+  });
+}
+
+/**
+ * Throws unless a disk with the signatures `found` may be erased. `overwrite` is ignored for a disk that may have been a
+ * replica, because an operator who reruns the command with the same options does not mean to erase it.
+ */
+function requireExpendable(
+  { name, device, overwrite }: ReplicaRequest,
+  found: readonly string[],
+  file: KnownFile | null,
+): void {
+  const message = `${device} contains data (${[...new Set(found)].join(', ')})`;
+  const isCopy = found.includes('drbd');
+  if (isCopy || file?.hasDisk) {
+    const keep = file
+      ? `If it is the replica of ${name}, enter ${device} as the disk in /etc/drbd.d/${name}.res. `
+      : `To keep the data, copy /etc/drbd.d/${name}.res from the other host with mode 600, and enter ${device} as its disk. `;
+    throw new NyxError(
+      'NYX_CLI_DISK_NOT_EMPTY',
+      `${message}, which may be the only up-to-date replica of a DRBD volume.`,
+      {
+        remedy: `${isCopy ? keep : ''}Only if the data is not needed, or another host has an up-to-date replica, erase it and repeat the command (--overwrite is not enough): wipefs --all ${device}`,
+      },
+    );
+  }
+  if (!overwrite) throw new NyxError('NYX_CLI_DISK_NOT_EMPTY', `${message}.`);
+}
+
 /**
  * Creates DRBD metadata on the disk unless `wipefs` shows that it already has some. A failing `drbdadm` is not taken as
- * a sign of missing metadata, because it can also fail on a good replica, for example after a power failure.
- *
- * `overwrite` is ignored for a disk that may have been a replica, because an operator who reruns the command with the
- * same options does not mean to erase it. Returns true if it created the metadata.
+ * a sign of missing metadata, because it can also fail on a good replica, for example after a power failure. Returns
+ * true if it created the metadata.
  */
 async function ensureMetadata(
   host: DiskHost,
   wanted: ReplicaRequest,
-  text: string,
-  isDescribed: boolean,
+  file: KnownFile | null,
+  textWith: (secret: string) => string,
 ): Promise<boolean> {
-  const { name, device, overwrite } = wanted;
+  const { name, device } = wanted;
   const found = await contentsOf(host, device);
-  const isCopy = found.includes('drbd');
-  if (isCopy && isDescribed) return false;
-  if (found.length > 0) {
-    const message = `${device} contains data (${[...new Set(found)].join(', ')})`;
-    if (isCopy || isDescribed) {
-      const keep = isCopy ? `To keep the data, copy /etc/drbd.d/${name}.res from the other host. ` : '';
-      throw new NyxError(
-        'NYX_CLI_DISK_NOT_EMPTY',
-        `${message}, which may be the only up-to-date replica of a DRBD volume.`,
-        {
-          remedy: `${keep}Only if the data is not needed, or another host has an up-to-date replica, erase it and repeat the command (--overwrite is not enough): wipefs --all ${device}`,
-        },
-      );
-    }
-    if (!overwrite) throw new NyxError('NYX_CLI_DISK_NOT_EMPTY', `${message}.`);
-    await host.run('wipefs', ['--all', '--quiet', device]);
-  }
-  await host.writeResourceFile(name, text);
+  if (found.includes('drbd') && file?.hasDisk) return false;
+  if (found.length > 0) requireExpendable(wanted, found, file);
+  // To `wipefs`, a disk with read errors looks empty too.
+  if (file && wanted.isInUse && !wanted.hasPeerData)
+    throw new NyxError(
+      'NYX_CLI_DISK_FAILED',
+      `Cannot replace the disk of ${name}, because no other replica is known to be up to date.`,
+      {
+        remedy: 'Keep the old disk. Start the replica on the other node, and check it with: nyxctl status',
+      },
+    );
+  const text = file?.text.replace(DISK_SETTING, diskSetting(device)) ?? textWith(await host.sharedSecret());
+  if (found.length > 0) await host.run('wipefs', ['--all', '--quiet', device]);
+  if (text !== file?.text) await host.writeResourceFile(name, text);
   await host.run('drbdadm', ['create-md', '--force', name]);
   return true;
 }
@@ -166,32 +235,33 @@ export async function prepareReplica(host: DiskHost, wanted: ReplicaRequest): Pr
   const known = files[name];
   const minor = known === undefined ? freeMinor(files) : minorIn(known);
   const version = await moduleVersion(host);
-  const text = resourceText(wanted, minor, version);
-  if (known !== undefined && placesIn(known) !== placesIn(text)) {
-    throw new NyxError('NYX_CLI_FILE_EXISTS', `/etc/drbd.d/${name}.res already exists for a different disk or link.`, {
-      remedy:
-        'Use --link to select the link in the existing DRBD resource file, or choose another name with --name. If no volume uses the file, delete it.',
-    });
-  }
+  const textWith = (secret: string): string => resourceText(wanted, minor, version, secret);
   const device = `/dev/drbd${minor}`;
-  const isUp = (await diskStatesOf(host, name)) !== null;
+  const states = await diskStatesOf(host, name);
+  const isUp = states !== null;
+  const isAttached = isUp && !states.startsWith('Diskless/');
+  const mayReplace = wanted.isInUse && !isAttached;
+  const file = known === undefined ? null : await checkedFile(host, wanted, known, textWith(''), mayReplace);
   if (isUp && known === undefined) {
     throw new NyxError('NYX_CLI_FILE_EXISTS', `The DRBD resource ${name} is already defined in another file.`, {
       remedy: 'Choose another name with --name.',
     });
   }
-  const isNew = !isUp && (await ensureMetadata(host, wanted, known ?? text, known !== undefined));
+  const isNew = (!isUp || mayReplace) && (await ensureMetadata(host, wanted, file, textWith));
   // Without this setting, DRBD 8 stops replicating permanently if its address disappears briefly, for example while a
   // USB adapter is unplugged.
   const family = Object.values(wanted.addresses).some((address) => address.includes(':')) ? 'ipv6' : 'ipv4';
   await host.setKernel(`net.${family}.ip_nonlocal_bind`, '1');
   // The cluster decides whether a managed replica is up. On a node in standby, for example, it must stay down.
-  if (wanted.isInUse && !isNew) return { device, version, isReady: true };
+  if (wanted.isInUse) {
+    if (isUp && !isAttached) await host.run('drbdadm', ['attach', name]);
+    return { device, version, isReady: true, awaitsStart: isNew && !isUp };
+  }
   // `adjust` performs only the steps that are still missing, so it also resumes an interrupted run.
   const isAdjusted = isUp && (await host.ask('drbdadm', ['--dry-run', 'adjust', name]).catch(() => null)) === '';
   if (!isAdjusted) await host.run('drbdadm', ['adjust', name]);
   if (!(await isConnected(host, name))) return { device, version, isReady: false };
-  return { device, version, isReady: wanted.isInUse || (await writeFirstContents(host, wanted, device)) };
+  return { device, version, isReady: await writeFirstContents(host, wanted, device) };
 }
 
 /**

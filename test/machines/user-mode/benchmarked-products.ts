@@ -42,6 +42,7 @@ const DRBD_RESOURCE = resourceText(
   },
   0,
   8,
+  'benchmark',
 );
 
 /** Both products get the same root disk, with these additional packages. The nginx agent needs `curl` to request a page. */

@@ -56,3 +56,8 @@ test('a secret is redacted in a value of a message, and where it spans two value
   expect(withoutSecrets(message('login', 'hunter2'), ['hunter2'])).toBe(message('login', '********'));
   expect(withoutSecrets(message('admin', 'hunter2'), ['admin: hunter2'])).toBe('********');
 });
+
+test.each([[[]], [['another']]])("redacts DRBD's shared secret, with the known secrets %j", (secrets) => {
+  const line = "Command 'drbdsetup-84 connect data --cram-hmac-alg=sha256 --shared-secret=abc --protocol=C' terminated";
+  expect(withoutSecrets(line, secrets)).toBe(line.replace('abc', 'REDACTED'));
+});

@@ -2,7 +2,7 @@
  * Sanitizes agent output for display. For any input bytes, the result has a bounded length and contains no secrets, no
  * terminal escape sequences and no characters that change the text direction.
  */
-import { KnownSecrets, replaceMatches, toEnglish, truncated } from '@nyx/foundation';
+import { KnownSecrets, replaceMatches, toEnglish, truncated, withoutDrbdSecret } from '@nyx/foundation';
 
 const ESCAPE_SEQUENCE = new RegExp(
   [
@@ -28,14 +28,14 @@ export const printableOutput = (text: string): string =>
 
 /**
  * Redacts `secrets` in `text`, also where they are encoded or truncated. Secrets shorter than four characters are not
- * redacted, because they would match too much ordinary text.
+ * redacted, because they would match too much ordinary text. DRBD's secret is no parameter, so its option marks it.
  */
 export function withoutSecrets(text: string, secrets: readonly string[]): string {
-  if (text === '' || secrets.length === 0) return text;
+  if (text === '' || secrets.length === 0) return withoutDrbdSecret(text);
   const known = new KnownSecrets();
   for (const secret of secrets) known.add(secret);
   const redact = (each: string): string => replaceMatches(each, known.findIn(each), BLANK);
-  const redacted = redact(text);
+  const redacted = withoutDrbdSecret(redact(text));
   // The marks of a message can split a secret. Such a message gives up its translation.
   const english = toEnglish(redacted);
   return english === redacted || redact(english) === english ? redacted : redact(english);

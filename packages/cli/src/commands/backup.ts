@@ -174,7 +174,9 @@ export const backup: Command = {
     if (read.configuration.witness && witnessIdentity === null)
       terminal.note("Not backed up: the cluster's identity at the witness. Make a new backup when nyxd is running.");
     if (replicatedDisks(read.configuration).length > 0)
-      terminal.note('Not backed up: /etc/drbd.d/*.res. Copy these files too, and put them back before a restore.');
+      terminal.note(
+        'Not backed up: /etc/drbd.d/*.res. Copy these files from each host, and put them back before a restore.',
+      );
     terminal.note(terminal.noteStyles.dim('To re-create the cluster, run on each host: nyxctl restore FILE'));
     return EXIT.done;
   },

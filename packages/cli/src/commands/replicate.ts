@@ -11,13 +11,16 @@ import { join, resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { type DocumentEdit, editDocument, placedPrimitives, readConfiguration, replicatedDisks } from '@nyx/config';
-import { assert, NyxError } from '@nyx/foundation';
+import type { StatusView } from '@nyx/contract';
+import { assert, NyxError, withoutDrbdSecret } from '@nyx/foundation';
 import { createDirectories, replaceFile } from '@nyx/foundation/files';
 import type { Command } from '../command.ts';
 import { DRAFT_OPTIONS, submitDraft } from '../draft.ts';
 import { EXIT } from '../exit-code.ts';
 import { isPeerBetter } from '../initializing-node.ts';
 import { type DiskHost, DRBD_9_UNTESTED, prepareReplica } from '../replicated-disk.ts';
+import { replicationSecret } from '../replication-secret.ts';
+import { deviceOf, stableDiskName } from '../stable-disk-name.ts';
 import { UsageError } from '../usage-error.ts';
 
 const RESOURCES = '/etc/drbd.d';
@@ -26,14 +29,16 @@ const KERNEL_SETTINGS = '/etc/sysctl.d/nyx-replication.conf';
 const LOOK_EVERY_MS = 500;
 
 /** Returns a {@link DiskHost} for this host that announces each change before making it. */
-const hostOf = (announce: (step: string) => void): DiskHost => ({
+const hostOf = (announce: (step: string) => void, sharedSecret: DiskHost['sharedSecret']): DiskHost => ({
+  deviceOf,
+  sharedSecret,
   async ask(program, words) {
     try {
       return (await promisify(execFile)(program, words)).stdout;
     } catch (cause) {
       const { stderr = '', message } = cause as Error & { readonly stderr?: string };
-      const reason = stderr.trim().split('\n').at(-1) || message;
-      throw new NyxError('NYX_CLI_DISK_FAILED', `${[program, ...words].join(' ')} failed: ${reason}`, { cause });
+      const reason = withoutDrbdSecret(stderr.trim().split('\n').at(-1) || message);
+      throw new NyxError('NYX_CLI_DISK_FAILED', `${[program, ...words].join(' ')} failed: ${reason}`);
     }
   },
   async run(program, words) {
@@ -48,7 +53,7 @@ const hostOf = (announce: (step: string) => void): DiskHost => ({
   async writeResourceFile(name, text) {
     announce(`write ${join(RESOURCES, name + SUFFIX)}`);
     await createDirectories(RESOURCES);
-    await replaceFile(join(RESOURCES, name + SUFFIX), text, { mode: 0o644 });
+    await replaceFile(join(RESOURCES, name + SUFFIX), text, { mode: 0o600 });
   },
   async setKernel(setting, value) {
     const line = `${setting} = ${value}\n`;
@@ -185,6 +190,28 @@ function entriesFor(
   ];
 }
 
+/** Returns the ID of the cluster resource that manages the DRBD resource `name`, or `name` if there is none. */
+function resourceOf(document: string, name: string): string {
+  const read = readConfiguration(document, 'the current configuration');
+  assert(read.ok, 'the current configuration must be valid');
+  return replicatedDisks(read.configuration).find((disk) => disk.name === name)?.resource ?? name;
+}
+
+/** A disk that has started without its peer stays `Consistent` until this host has a disk again. */
+const hasPeerData = ({ replicas, seenBy }: StatusView, resource: string): boolean =>
+  replicas
+    .filter((each) => each.resource === resource && each.node !== seenBy)
+    .some(({ disk, outdated }) => (disk === 'UpToDate' || disk === 'Consistent') && !outdated);
+
+/** drbdadm finds its own section by the host name, which can differ from the node name `self`. */
+function byHostName(addresses: Readonly<Record<string, string>>, self: string): Record<string, string> {
+  const peerSection = (node: string): string =>
+    node.toLowerCase() === hostname().toLowerCase() ? `${node}-peer` : node;
+  return Object.fromEntries(
+    Object.entries(addresses).map(([node, address]) => [node === self ? hostname() : peerSection(node), address]),
+  );
+}
+
 export const replicate: Command = {
   argumentsUsage: 'DISK DIRECTORY',
   options: {
@@ -201,13 +228,15 @@ export const replicate: Command = {
     'Run this on both hosts. DISK is an empty disk, partition or logical volume. DRBD replicates every write synchronously. ' +
       'On the second host, the command also creates the file system and configures the cluster to mount it on DIRECTORY. ' +
       'If the command is interrupted, run it again to resume.',
+    'To replace a disk, repeat the command on its host with the new DISK.',
   ],
   examples: ['nyxctl replicate /dev/sdb /srv/nyx', 'nyxctl replicate /dev/sdb /srv/nyx --for web'],
   async run(context, [disk = '', directory = ''], options) {
     const { terminal } = context;
     const name = options.value('name') ?? 'data';
     const { document, version } = await context.api().configuration();
-    const { seenBy } = await context.api().status();
+    const status = await context.api().status();
+    const { seenBy } = status;
     const addresses = replicationAddresses(document, options.value('link') ?? '0');
     const isInUse = isRunByCluster(document, name);
     const service = options.value('for');
@@ -219,22 +248,16 @@ export const replicate: Command = {
       steps.push(step);
       terminal.print(terminal.styles.dim(`  ${step}`));
     };
-    const host = hostOf(announce);
+    const host = hostOf(announce, () => replicationSecret(context.api(), document, name, isInUse));
     await prepareHost(host, directory, announce);
-    // drbdadm finds its own section by the host name, which can differ from the node name.
-    const peerSection = (node: string): string =>
-      node.toLowerCase() === hostname().toLowerCase() ? `${node}-peer` : node;
-    const hosts = Object.entries(addresses).map(([node, address]) => [
-      node === seenBy ? hostname() : peerSection(node),
-      address,
-    ]);
-    const overwrite = options.has('overwrite');
     const other = Object.keys(addresses).find((node) => node !== seenBy) ?? '';
+    const resource = resourceOf(document, name);
+    const stableName = await stableDiskName(disk);
     const replica = await prepareReplica(host, {
       name,
-      device: disk,
-      addresses: Object.fromEntries(hosts),
-      overwrite,
+      device: stableName ?? resolve(disk),
+      addresses: byHostName(addresses, seenBy),
+      overwrite: options.has('overwrite'),
       isInUse,
       async isLeftToPeer() {
         const isLeft =
@@ -242,7 +265,10 @@ export const replicate: Command = {
         if (isLeft) terminal.print(`${service} cannot run on ${seenBy} now, so ${other} must create the file system.`);
         return isLeft;
       },
+      hasPeerData: hasPeerData(status, resource),
     });
+    if (stableName === null)
+      terminal.note(`${disk} has no link in /dev/disk. Make sure that it keeps its name after a reboot.`);
     if (replica.version === 9) terminal.note(DRBD_9_UNTESTED);
     const result = { changed: steps.length > 0, name, device: replica.device, configured: isInUse, steps };
     if (isInUse || !replica.isReady) {
@@ -252,6 +278,8 @@ export const replicate: Command = {
           ? `${name} is already in the configuration.`
           : `Next, on ${other}: nyxctl replicate DISK ${directory}, with the same options.`,
       );
+      if (replica.awaitsStart)
+        terminal.print(`Next, end any standby of ${seenBy}, and run: nyxctl cleanup ${resource}`);
       context.result(result);
       return EXIT.done;
     }

@@ -371,8 +371,7 @@ export const CLUSTER_ERRORS = {
   },
   NYX_CLUSTER_DATA_DISK_LOST: {
     meaning: 'The backing disk of a replicated disk has failed or was detached. Data is read from the peer.',
-    remedy:
-      'Repair the disk, and run on its node: drbdadm attach NAME. Only if the disk was replaced and the other replica is up to date, first run: drbdadm create-md NAME',
+    remedy: 'Repair the disk, and run on its node: drbdadm attach NAME. To replace it, follow docs/guides/drbd.md.',
   },
   NYX_CLUSTER_LAUNCH_FAILED: {
     meaning:

@@ -73,6 +73,9 @@ const CREDENTIAL = /nyx[isnc]?_(?=[\w.~-]{0,64}[A-Z])[\w.~-]{40,}/g;
 /** Replaces each API token, invitation, session and sign-in code with {@link REDACTED}. Also works on JSON. */
 export const withoutCredentials = (text: string): string => text.replace(CREDENTIAL, REDACTED);
 
+/** Redacts DRBD's shared secret in the command lines that `drbdadm` prints, for example when a connection fails. */
+export const withoutDrbdSecret = (text: string): string => text.replace(/(?<=--shared-secret=)\S+/g, REDACTED);
+
 /** True if the text contains an API token, an invitation, a session or a sign-in code, whether or not it is valid. */
 export const hasCredential = (text: string): boolean => text.search(CREDENTIAL) >= 0;
 
