@@ -32,7 +32,7 @@ import { localNodeRoutes } from './routes/local-node-routes.ts';
 import { logRoutes } from './routes/log-routes.ts';
 import { maintenanceRoutes } from './routes/maintenance-routes.ts';
 import { attributeRoutes, nodeRoutes } from './routes/node-routes.ts';
-import { recoveryRoutes } from './routes/recovery-routes.ts';
+import { dataRecoveryRoutes, recoveryRoutes } from './routes/recovery-routes.ts';
 import { RegistryEntrySchema, registryReadRoutes, registryWriteRoutes } from './routes/registry-routes.ts';
 import { reportRoutes } from './routes/report-routes.ts';
 import { resourceRoutes } from './routes/resource-routes.ts';
@@ -133,6 +133,7 @@ const ROUTE_PLUGINS = [
   viewRoutes,
   nodeRoutes,
   recoveryRoutes,
+  dataRecoveryRoutes,
   doctorRoutes,
   reportRoutes,
   agentRoutes,

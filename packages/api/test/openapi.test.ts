@@ -141,6 +141,7 @@ const GOOD: readonly (InjectOptions & { method: 'GET' | 'POST' | 'PUT' | 'DELETE
   { method: 'POST', url: '/api/v1/alerts/chat/test' },
   { method: 'POST', url: '/api/v1/fence-devices/power/test' },
   { method: 'POST', url: '/api/v1/recovery', payload: { confirm: ['nyx-secondary'] } },
+  { method: 'POST', url: '/api/v1/recovery/local-data', payload: { resources: ['res_ip'], confirm: [] } },
   { method: 'POST', url: '/api/v1/resources/nyx-service/move', payload: { node: 'nyx-secondary' } },
   { method: 'POST', url: '/api/v1/resources/res_ip/cleanup' },
   { method: 'POST', url: '/api/v1/resources/res_ip/stop' },

@@ -48,6 +48,10 @@ describe('a change', () => {
     [post('/nodes/nyx-primary/fence', { confirm: 'x' }), { type: 'fence', node: 'nyx-primary', confirm: 'x' }],
     [post('/nodes/nyx-primary/power-on', { device: 'x' }), { type: 'power-on', node: 'nyx-primary', device: 'x' }],
     [post('/recovery', { confirm: ['nyx-secondary'] }), { type: 'recover', confirm: ['nyx-secondary'] }],
+    [
+      post('/recovery/local-data', { resources: ['res_ip'], confirm: [] }),
+      { type: 'use-local-data', resources: ['res_ip'], confirm: [] },
+    ],
     [post('/resources/res_ip/move'), { type: 'move', resource: 'res_ip', node: null }],
     [
       post('/resources/nyx-service/move', { node: 'nyx-secondary' }),

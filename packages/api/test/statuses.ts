@@ -140,6 +140,7 @@ function assessed(
     countdownFor: () => null,
     allowsRetry: () => true,
     attemptFor: () => null,
+    recoveryAdviceFor: () => null,
     absenceOf: () => null,
     canPowerOn: () => false,
     addresses: new Map(),

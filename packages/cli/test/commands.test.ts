@@ -251,6 +251,24 @@ describe('recover', () => {
       expect(JSON.parse((await bed.ask('recover', '--json')).stdout)).toEqual(make());
     },
   );
+
+  const LAST_RESORT = ['recover', '--use-local-data=res_ip', '--confirm=nyx-primary'];
+
+  it('gives up no data without a confirmed peer and consent', async () => {
+    const declined = await bed.answer([false], ...LAST_RESORT);
+    expect(declined.stderr.replace(/\s+/g, ' ')).toMatch(/loses any writes.*can erase.*must not boot in isolation/);
+    const others = [await bed.ask(...LAST_RESORT), await bed.ask(...LAST_RESORT.slice(0, 2), '--yes')];
+    expect([declined, ...others].map(({ code }) => code)).not.toContain(0);
+    expect(bed.service.commands).toEqual([]);
+  });
+
+  it.each(Object.entries(recoveries))('confirms a peer only if the cluster waits for it: %s', async (_, make) => {
+    bed.service.evidence = make();
+    await bed.answer([true], ...LAST_RESORT);
+    const confirm = ['nyx-primary'];
+    const first = make().absent.some(({ name }) => confirm.includes(name)) ? [{ type: 'recover', confirm }] : [];
+    expect(bed.service.commands).toEqual([...first, { type: 'use-local-data', resources: ['res_ip'], confirm }]);
+  });
 });
 
 describe('daemon stop', () => {

@@ -206,6 +206,17 @@ export const ClusterCommand = Type.Union(
       },
     ),
     Type.Object(
+      {
+        type: Type.Literal('use-local-data'),
+        resources: Type.Array(Type.String(), { minItems: 1 }),
+        confirm: Type.Array(Type.String(), { description: 'The absent nodes that you confirm are powered off now.' }),
+      },
+      {
+        description:
+          "Give the promotion claims of DRBD volumes to this node, and give up the absent nodes' newer writes.",
+      },
+    ),
+    Type.Object(
       { type: Type.Literal('leave'), stopServices: StopServices },
       { description: 'Move all resources off this node and leave the cluster.' },
     ),

@@ -61,6 +61,8 @@ export interface ReplicationPort {
    * nothing unless the resource is connected. Rejects if DRBD refuses.
    */
   resetConnection(name: string): Promise<void>;
+  /** Declares the local disk up to date, whatever it contains, which also promotes it. Rejects if DRBD refuses. */
+  forcePrimary(name: string): Promise<void>;
 }
 
 /** The new result of a client probe. */

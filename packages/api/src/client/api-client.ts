@@ -148,6 +148,8 @@ export interface ApiClient {
   attributes(): Promise<NotedAttribute[]>;
   /** Confirms that the given absent nodes are powered off, so that the cluster can run without them. */
   recover(confirm: readonly string[], wait: Wait | null): Promise<CommandAnswer>;
+  /** Continues with this node's data of the DRBD volumes `resources`. Newer writes on the nodes in `confirm` are lost. */
+  useLocalData(resources: readonly string[], confirm: readonly string[], wait: Wait | null): Promise<CommandAnswer>;
   /** Turns maintenance mode on or off for the given nodes and resources, or for the whole cluster if none are given. */
   maintenance(
     change: { readonly on: boolean; readonly nodes: readonly string[]; readonly resources: readonly string[] },
@@ -512,6 +514,7 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
     ...failoverTestCalls(change),
     recovery: () => ask('/api/v1/recovery'),
     ...inspectionCalls(question),
+    useLocalData: (resources, confirm, wait) => change('/api/v1/recovery/local-data', { resources, confirm }, wait),
     recover: (confirm, wait) => change('/api/v1/recovery', { confirm }, wait),
     maintenance: (body, wait) => change('/api/v1/maintenance', body, wait),
     hold: (verb, resource, wait) => change(`/api/v1/resources/${segment(resource)}/${verb}`, undefined, wait),

@@ -1,7 +1,13 @@
 /** `recovery`: shows what is known about absent nodes, and lets an operator confirm that they are powered off. */
 import { Type } from 'typebox';
 import { forReader } from '../http/language.ts';
-import { ChangeQuery, COMMAND_RESPONSES, executeCommand, requireKnownNode } from '../server/command-route.ts';
+import {
+  ChangeQuery,
+  COMMAND_RESPONSES,
+  executeCommand,
+  requireKnownNode,
+  requireResource,
+} from '../server/command-route.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 export const recoveryRoutes: RoutePlugin = async (app, { service }) => {
@@ -47,6 +53,36 @@ export const recoveryRoutes: RoutePlugin = async (app, { service }) => {
       const { body, query } = request;
       for (const name of body.confirm) requireKnownNode(service, name);
       return executeCommand(service, { type: 'recover', confirm: body.confirm }, query, reply);
+    },
+  );
+};
+
+export const dataRecoveryRoutes: RoutePlugin = async (app, { service }) => {
+  app.post(
+    '/recovery/local-data',
+    {
+      schema: {
+        operationId: 'useLocalData',
+        summary: "Continue with this node's DRBD data, and give up the newer writes of absent nodes",
+        description:
+          'Can lose acknowledged writes. The peer must be fenced or have left, be named in `confirm`, and not respond. ' +
+          'Refused if a local disk is `Inconsistent` or missing. Can be repeated after an interruption.',
+        tags: ['nodes'],
+        querystring: ChangeQuery,
+        body: Type.Object(
+          {
+            resources: Type.Array(Type.String(), { minItems: 1, description: 'The ids of the DRBD volumes.' }),
+            confirm: Type.Array(Type.String(), { description: 'The nodes that you confirm are powered off now.' }),
+          },
+          { additionalProperties: false },
+        ),
+        response: COMMAND_RESPONSES,
+      },
+    },
+    async ({ body, query }, reply) => {
+      for (const name of body.confirm) requireKnownNode(service, name);
+      for (const id of body.resources) requireResource(service, id);
+      return executeCommand(service, { type: 'use-local-data', ...body }, query, reply);
     },
   );
 };

@@ -1,17 +1,71 @@
 /**
  * `recover`: lets the operator confirm that lost nodes are powered off, so that the cluster continues without them. The
- * output shows the evidence first and the confirming command last.
+ * output shows the evidence first and the confirming command last. Only `--use-local-data` gives up DRBD data.
  */
-import type { Recovery } from '@nyx/contract';
-import { CHANGE_OPTIONS, runChange } from '../change.ts';
-import type { Command } from '../command.ts';
+
+import type { Recovery, StatusView } from '@nyx/contract';
+import { listedInFull, printable } from '@nyx/foundation';
+import { CHANGE_OPTIONS, runChange, TIMEOUT_DEFAULT_MS, waitOf } from '../change.ts';
+import type { Command, CommandContext, GivenOptions } from '../command.ts';
+import { confirmAction, YES } from '../confirmation.ts';
+import { EXIT, type ExitCode } from '../exit-code.ts';
 import { showResult } from '../output.ts';
 import { recoveryLines } from '../screens/recovery-screen.ts';
+import { wrapText } from '../screens/text.ts';
+import { UsageError } from '../usage-error.ts';
+
+const namesIn = (list: string | null): string[] => (list ?? '').split(',').filter((name) => name !== '');
+
+/** Says which writes may be lost, and how the old host can do harm. */
+function dataRisks({ seenBy, overrides }: StatusView, resources: readonly string[], off: readonly string[]): string[] {
+  const peers = listedInFull(off);
+  const losses = resources.map((resource) => {
+    const claim = overrides.find((each) => each.kind === 'promotion' && each.resource === resource);
+    return claim && claim.node !== seenBy
+      ? `${resource} loses all writes that ${claim.node} has made alone, since about ${claim.at.slice(0, 16).replace('T', ' ')} UTC.`
+      : `${resource} loses any writes that ${peers} made after its last contact with ${seenBy}. Nyx cannot tell whether there are any.`;
+  });
+  return [
+    ...losses,
+    `When ${peers} reconnects, DRBD can erase those extra writes on its disk too.`,
+    `${peers} must not boot in isolation from ${seenBy}, because it could then run the service a second time.`,
+  ];
+}
+
+async function useLocalData(context: CommandContext, options: GivenOptions): Promise<ExitCode> {
+  const { terminal } = context;
+  const api = context.api();
+  const [resources, off] = [namesIn(options.value('use-local-data')), namesIn(options.value('confirm'))];
+  if (resources.length === 0 || off.length === 0)
+    throw new UsageError(
+      '--use-local-data needs a volume, and the confirmation that its peer is off.',
+      'Verify that the peer is powered off now, even if it was fenced. Then pass --confirm=NODE --use-local-data=VOLUME.',
+    );
+  const status = await api.status();
+  for (const risk of dataRisks(status, resources, off))
+    for (const line of wrapText(printable(risk), terminal.columns)) terminal.note(line);
+  if (!(await confirmAction(context, options, `Continue with the data on ${status.seenBy}?`))) {
+    terminal.note('Nothing was changed.');
+    return EXIT.refused;
+  }
+  const awaited = (await api.recovery()).absent.map(({ name }) => name).filter((name) => off.includes(name));
+  if (awaited.length > 0) {
+    // After a blackout, DRBD starts only now, so even --no-wait has to wait for this step.
+    const { acceptance } = await api.recover(awaited, waitOf(options) ?? { timeoutMs: TIMEOUT_DEFAULT_MS });
+    terminal.print(printable(acceptance.summary));
+  }
+  return runChange(context, options, { ask: (wait) => api.useLocalData(resources, off, wait), next: 'status' });
+}
 
 export const recover: Command = {
   argumentsUsage: '[--confirm=NODE[,NODE...]]',
   options: {
     confirm: { value: 'NODES', help: 'Comma-separated nodes that you have verified to be off' },
+    'use-local-data': {
+      value: 'VOLUMES',
+      help: "Continue with this node's data of these DRBD volumes; can lose writes",
+    },
+    ...YES,
     ...CHANGE_OPTIONS,
   },
   details: [
@@ -19,12 +73,15 @@ export const recover: Command = {
       'the risks, and the command to continue.',
     'With --confirm, the nodes are treated as fenced and their resources start on other nodes. The command is refused while ' +
       'any of these nodes responds on any network.',
+    '--use-local-data is the last resort when the peer of a DRBD volume is permanently lost. It needs --confirm, says which ' +
+      'writes may be lost, and asks. It refuses an Inconsistent or missing disk. If it is interrupted, run it again.',
   ],
   examples: ['nyxctl recover', 'nyxctl recover --confirm=nyx-primary'],
   async run(context, _given, options) {
+    if (options.has('use-local-data')) return useLocalData(context, options);
     const confirm = options.value('confirm');
     if (confirm !== null) {
-      const off = confirm.split(',').filter((name) => name !== '');
+      const off = namesIn(confirm);
       return runChange(context, options, {
         ask: (wait) => context.api().recover(off, wait),
         next: 'status',

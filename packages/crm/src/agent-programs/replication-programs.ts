@@ -3,7 +3,7 @@
  *
  * DRBD calls `drbd-fence-peer` when a primary loses its peer, and before it promotes a node that cannot reach its peer.
  * After the handler returns, no other node can be promoted, so outdated data never replaces newer data. The manager
- * lifts that restriction once the peer has resynchronized. `drbd-unfence-peer` lifts it immediately.
+ * lifts that restriction once the peer has resynchronized. `drbd-unfence-peer` lifts it immediately, and changes no disk.
  */
 import type { ResourceModel } from '@nyx/scheduler';
 import { promotionRestrictionId } from '../replicated/model/constraint-models.ts';

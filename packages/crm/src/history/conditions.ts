@@ -158,6 +158,7 @@ function tiesByCode(entry: StoredEntry): readonly ConditionTie[] {
     case 'arbitration-by-fencing':
     case 'promotion-claimed':
     case 'promotion-released':
+    case 'local-data-chosen':
       return [tie('follows', MEMBERSHIP, AFTERMATH_MS)];
     default:
       if (isClusterRestart(entry)) return [tie('mentions', MEMBERSHIP)];

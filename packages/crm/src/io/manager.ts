@@ -50,6 +50,7 @@ import { documentRevisions, type KeptDocument } from '../replicated/state/docume
 import { renderEntry } from '../reporting/catalog.ts';
 import { LocalServices } from '../status/local-services.ts';
 import { monitoringView } from '../status/monitoring-view.ts';
+import { withRecoveryAdvice } from '../status/stranded-volumes.ts';
 import { whatIfQuestion } from '../status/witness-what-if.ts';
 import { type AdmissionHost, admitNode, previewAdmission } from './admit-node.ts';
 import { AgentPrograms } from './agent-programs.ts';
@@ -64,6 +65,7 @@ import { configurationQueries, fileQueries } from './configuration-queries.ts';
 import { DiskWriter } from './disk-writer.ts';
 import { watchFreeSpace } from './free-space.ts';
 import { addressConflict, fullDisk, undeliveredAlerts } from './host-problems.ts';
+import { useLocalData } from './local-data.ts';
 import { LocalFile } from './local-file.ts';
 import { LocalSync } from './local-sync.ts';
 import { type Origin, type OriginOptions, readOrigin } from './origin.ts';
@@ -482,22 +484,24 @@ class Manager implements RunningManager {
     return this.#queryWorker.ask(caller, 'simulate', () => [this.#modelNow(), request, this.#core.dryRunBasis()]);
   }
 
-  why(resource: string, caller: string): Promise<WhyAnswer> {
-    return this.#queryWorker.ask(caller, 'why', () => [
+  async why(resource: string, caller: string): Promise<WhyAnswer> {
+    const answer = await this.#queryWorker.ask(caller, 'why', () => [
       this.#modelNow(),
       resource,
       this.configurationDocument().document,
     ]);
+    return withRecoveryAdvice(this.#core, resource, answer);
   }
 
-  whyNot(resource: string, node: string, role: 'Promoted' | null, caller: string): Promise<WhyNotAnswer> {
-    return this.#queryWorker.ask(caller, 'whyNot', () => [
+  async whyNot(resource: string, node: string, role: 'Promoted' | null, caller: string): Promise<WhyNotAnswer> {
+    const answer = await this.#queryWorker.ask(caller, 'whyNot', () => [
       this.#modelNow(),
       resource,
       node,
       role,
       this.configurationDocument().document,
     ]);
+    return withRecoveryAdvice(this.#core, resource, answer);
   }
 
   async whatIf(assumptions: readonly string[], caller: string): Promise<WhatIfAnswer> {
@@ -541,8 +545,12 @@ class Manager implements RunningManager {
       refuseUnlessSilent(await withAnswers(this.#core.recovery(), this.#options.network), command.confirm);
     }
     if (command.type === 'announce-restart') await this.#options.ring.checkRestart();
-    if (this.#over) throw new NyxError('NYX_CLUSTER_NOT_READY', t`the cluster manager has stopped`);
-    return this.#commands.submit(command, requester);
+    const submit = (step: ClusterCommand): Promise<CommandAcceptance> => {
+      if (this.#over) throw new NyxError('NYX_CLUSTER_NOT_READY', t`the cluster manager has stopped`);
+      return this.#commands.submit(step, requester);
+    };
+    if (command.type !== 'use-local-data') return submit(command);
+    return useLocalData({ ...this.#options, input: this.#core.statusInput(), submit }, command);
   }
 
   admit(newcomer: JoiningNode, requester: Submitter, replaces?: string): Promise<NodeFiles> {

@@ -20,7 +20,7 @@ import type { ReplicatedCopy } from '../replicated/messages/agent-messages.ts';
 export interface PromotionClaimsParts {
   readonly self: string;
   readonly core: Pick<ManagerCore, 'configuration' | 'state'>;
-  readonly replication: Omit<ReplicationPort, 'watch' | 'volumes'>;
+  readonly replication: Omit<ReplicationPort, 'watch' | 'volumes' | 'forcePrimary'>;
   readonly submit: (command: ClusterCommand) => Promise<unknown>;
   readonly log: Log;
 }

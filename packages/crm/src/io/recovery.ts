@@ -9,6 +9,7 @@ import type { NetworkEvidencePort } from '../ports.ts';
 import type { Refusal } from '../reporting/refusals.ts';
 
 type Network = Pick<NetworkEvidencePort, 'answersOf'>;
+type Absences = Pick<Recovery, 'absent' | 'blockedBy'>;
 
 const PROBE_VALID_MS = 1000;
 
@@ -29,7 +30,7 @@ export function sharedProbes(probe: Network['answersOf']): Network {
 }
 
 /** Adds each absent node's probe result to the recovery status. A node that the ring still hears is not probed. */
-export async function withAnswers(recovery: Recovery, network: Network): Promise<Recovery> {
+export async function withAnswers<Known extends Absences>(recovery: Known, network: Network): Promise<Known> {
   const look = async (node: UnconfirmedNode): Promise<UnconfirmedNode> => ({
     ...node,
     answers: node.answers ?? (await network.answersOf(node.addresses)),
@@ -41,12 +42,12 @@ export async function withAnswers(recovery: Recovery, network: Network): Promise
  * Verifies that the nodes declared as powered off did not respond. Throws `NYX_CLUSTER_PEER_ANSWERS` if one did, or
  * `NYX_CLUSTER_NOTHING_TO_RECOVER` if the cluster was not waiting for one of them when the probe began.
  */
-export function refuseUnlessSilent(recovery: Recovery, off: readonly string[]): void {
+export function refuseUnlessSilent(recovery: Absences, off: readonly string[]): void {
   const error = confirmationError(recovery, off);
   if (error) throw error;
 }
 
-function confirmationError({ absent, blockedBy }: Recovery, off: readonly string[]): NyxError | null {
+function confirmationError({ absent, blockedBy }: Absences, off: readonly string[]): NyxError | null {
   const other = off.find((name) => !absent.some((node) => node.name === name));
   if (other !== undefined) {
     const problem = t`the cluster is not waiting for confirmation that ${other} is powered off`;

@@ -103,6 +103,10 @@ export const COMMAND_EVENTS = {
   'promotion-claimed': command<{ resource: string; node: string }>(
     ({ resource, node }) => t`${resource} can be promoted only on ${node}: the data on the other nodes may be outdated`,
   ),
+  'local-data-chosen': command<{ resources: readonly string[]; node: string }>(
+    ({ resources, node }) =>
+      t`the cluster continues with the data of ${listed(resources)} on ${node}, without any newer writes on other nodes`,
+  ),
   'promotion-released': command<{ resource: string }>(
     ({ resource }) => t`${resource} can be promoted on any node again`,
   ),

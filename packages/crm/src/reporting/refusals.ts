@@ -18,6 +18,9 @@ export interface Refusal {
 
 const shortened = (name: string): string => (name.length > 40 ? `${name.slice(0, 40)}...` : name);
 
+const giveUpRemedy = (resource: string, node: string | null): string =>
+  t`Let the other nodes synchronize with ${node} first. Only if it is permanently lost and powered off, give up its newer writes on the node with the other replica: nyxctl recover --confirm=${node} --use-local-data=${resource}`;
+
 const REFUSALS = {
   // Unknown names
   'unknown-node': ({ name, known }: With<'name'> & { known: Names }) => ({
@@ -136,7 +139,7 @@ const REFUSALS = {
   'replaced-node-has-data': ({ node, resource }: With<'node' | 'resource'>) => ({
     code: 'NYX_CLUSTER_PROMOTION_CLAIMED',
     message: t`cannot replace ${node}: only that node has the up-to-date data of ${resource}`,
-    remedy: t`Let the other nodes synchronize with ${node} first. To discard that data instead, run: /run/nyx/programs/drbd-unfence-peer ${resource}`,
+    remedy: giveUpRemedy(resource, node),
   }),
   'replaced-node-may-win': ({ node }: With<'node'>) => ({
     code: 'NYX_CLUSTER_WITNESS_NOT_RECORDED',
@@ -240,7 +243,10 @@ const REFUSALS = {
   }: With<'resource'> & { removed: string | null; node: string | null }) => ({
     code: 'NYX_CLUSTER_PROMOTION_CLAIMED',
     message: t`cannot remove ${removed} from the configuration: only ${node} has the up-to-date data of ${resource}`,
-    remedy: t`Let the other nodes synchronize with ${node} first. To discard that data instead, run: /run/nyx/programs/drbd-unfence-peer ${resource}`,
+    remedy:
+      removed === node
+        ? giveUpRemedy(resource, node)
+        : t`Let the other nodes synchronize with ${node} first. To discard that data instead, run: /run/nyx/programs/drbd-unfence-peer ${resource}`,
   }),
   'only-observing': () => ({
     code: 'NYX_CLUSTER_NOT_MANAGED',
@@ -329,6 +335,39 @@ const REFUSALS = {
   'node-is-member': ({ node }: With<'node'>) => ({
     code: 'NYX_CLUSTER_PEER_ANSWERS',
     message: t`${node} is not powered off: it is a current member of the cluster`,
+  }),
+  'not-a-volume': ({ resource }: With<'resource'>) => ({
+    code: 'NYX_CLUSTER_UNKNOWN_RESOURCE',
+    message: t`${resource} is not a promotable DRBD volume`,
+  }),
+  'replica-down': ({ resource, node }: With<'resource' | 'node'>) => ({
+    code: 'NYX_CLUSTER_DATA_UNUSABLE',
+    message: t`the replica of ${resource} is not running on ${node}`,
+    remedy: t`End any standby of ${node}, and repeat the command once the replica has started. For other causes, run: nyxctl why ${resource}`,
+  }),
+  'replica-incomplete': ({ resource, node, disk }: With<'resource' | 'node'> & { disk: string }) => ({
+    code: 'NYX_CLUSTER_DATA_UNUSABLE',
+    message: t`${node} has no complete copy of ${resource}: its disk is ${disk}`,
+  }),
+  'replica-connected': ({ resource, node }: With<'resource' | 'node'>) => ({
+    code: 'NYX_CLUSTER_PEER_ANSWERS',
+    message: t`the replica of ${resource} on ${node} is connected to its peer`,
+    remedy: t`Wait until the resynchronization has ended, and keep both nodes running.`,
+  }),
+  'replica-peer-present': ({ node }: With<'node'>) => ({
+    code: 'NYX_CLUSTER_PEER_ANSWERS',
+    message: t`${node} is not powered off: it is a current member of the cluster`,
+    remedy: t`Start and connect the replica on ${node}. Only if its data is permanently lost, power it off and repeat the command.`,
+  }),
+  'replica-peer-booting': ({ node }: With<'node'>) => ({
+    code: 'NYX_CLUSTER_PEER_ANSWERS',
+    message: t`Nyx is about to power ${node} on again`,
+    remedy: t`Wait for ${node}. If it does not return, power it off and repeat the command.`,
+  }),
+  'replica-peer-unconfirmed': ({ node }: With<'node'>) => ({
+    code: 'NYX_CLUSTER_CONFIRMATION',
+    message: t`${node} may have newer data, and is not confirmed to be powered off now`,
+    remedy: t`Verify that ${node} is powered off, and then repeat the command with --confirm=${node}`,
   }),
   'nothing-to-recover': () => ({
     code: 'NYX_CLUSTER_NOTHING_TO_RECOVER',

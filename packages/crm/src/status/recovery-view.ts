@@ -46,7 +46,8 @@ export function recoveryView(input: StatusInput, summaries: readonly Summary[]):
   };
 }
 
-function unconfirmedNode(input: StatusInput, node: NodeRecord): UnconfirmedNode {
+/** Returns what this node knows of an absent node, and the addresses at which to probe it. */
+export function unconfirmedNode(input: StatusInput, node: NodeRecord): UnconfirmedNode {
   const { name } = node;
   return {
     name,

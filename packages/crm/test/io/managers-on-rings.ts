@@ -222,6 +222,7 @@ export class ManagerBed {
       },
       replication: {
         resetConnection: async () => {},
+        forcePrimary: async () => {},
         watch: () => {},
         onChange: () => () => {},
         copies: async () => [],

@@ -129,6 +129,11 @@ export class DrbdWatch implements ReplicationPort {
     }
   }
 
+  async forcePrimary(name: string): Promise<void> {
+    // `drbdadm` has its own timeout.
+    await promisify(execFile)('drbdadm', ['primary', '--force', name]);
+  }
+
   async copies(): Promise<readonly ReplicatedCopy[]> {
     return parseDrbdState((await this.#ask()) ?? '').filter(({ name }) => this.#names.includes(name));
   }

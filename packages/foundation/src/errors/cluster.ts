@@ -348,6 +348,11 @@ export const CLUSTER_ERRORS = {
     remedy:
       'DRBD cannot tell which copy is right. Back up the data, and then choose a copy as described in docs/guides/drbd.md.',
   },
+  NYX_CLUSTER_DATA_UNUSABLE: {
+    meaning:
+      'A node cannot continue with its own replica of a DRBD volume, because the disk is incomplete or missing, or DRBD has refused.',
+    remedy: 'Start the node with the other replica. If its data is lost too, create a new volume and restore a backup.',
+  },
   NYX_CLUSTER_DATA_PARTED: {
     meaning:
       'A replicated disk is no longer replicating: both nodes wrote to it while disconnected (split brain), or it was disconnected manually.',

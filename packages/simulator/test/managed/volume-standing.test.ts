@@ -1,7 +1,7 @@
 /** Tests what the cluster remembers of a DRBD disk beyond the disk's own state (decision 0108). */
 import type { InputBody } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
-import { ReferenceCluster } from '../../src/managed/matrix/reference-cluster.ts';
+import { ARBITERS, ReferenceCluster } from '../../src/managed/matrix/reference-cluster.ts';
 import type { ManagedHost } from '../../src/managed/world/managed-host.ts';
 
 type Copy = Extract<InputBody, { type: 'copies' }>['copies'][number];
@@ -92,7 +92,7 @@ describe('the peer of an unmanaged primary that writes alone', () => {
     setMaintenance(run, false);
     expect(isIdlePromoted(run)).toBe(false);
     expect(status()?.overrides).toMatchObject([{ kind: 'promotion', node: run.active.name }]);
-    perform(run, { type: 'release-promotion', resource: 'data' });
+    perform(run, { type: 'use-local-data', resources: ['data'], confirm: [run.active.name] });
     expect(isIdlePromoted(run)).toBe(true);
   });
 
@@ -104,3 +104,31 @@ describe('the peer of an unmanaged primary that writes alone', () => {
     run.runUntil(() => run.availability.promises().length > 0, 'a takeover is promised');
   });
 });
+
+it.each(ARBITERS)(
+  'a claim changes hands only for a managed volume whose peer is confirmed to be off: %s',
+  (arbiter) => {
+    const run = new ReferenceCluster(arbiter, 'node-1');
+    const status = () => run.idle.manager?.core.status();
+    const answerTo = (confirm: string[], resources = ['data']): string => {
+      const request = run.ask({ type: 'use-local-data', resources, confirm }, run.idle.name);
+      run.runFor(2000);
+      return JSON.stringify(request.answer);
+    };
+    perform(run, { type: 'standby', nodes: [run.idle.name], stopServices: true });
+    expect(answerTo(['node-1'])).toContain('NYX_CLUSTER_PEER_ANSWERS');
+    killActive(run);
+    perform(run, { type: 'unstandby', nodes: [run.idle.name] });
+    expect(status()?.verdict.problems[0]?.nextStep?.text).toMatch(
+      /^Start node-1.*--confirm=node-1 --use-local-data=data` on node-2/,
+    );
+    expect(answerTo([])).toContain('NYX_CLUSTER_CONFIRMATION');
+    expect(answerTo(['node-1'], ['data', 'disk'])).toContain('NYX_CLUSTER_UNKNOWN_RESOURCE');
+    setMaintenance(run, true);
+    expect(answerTo(['node-1'])).toContain('maintenance');
+    setMaintenance(run, false);
+    expect(status()?.overrides).toMatchObject([{ kind: 'promotion', node: 'node-1' }]);
+    answerTo(['node-1']);
+    expect(status()?.overrides).toMatchObject([{ kind: 'promotion', node: 'node-2' }]);
+  },
+);

@@ -99,10 +99,13 @@ export const RARE_SCENES: Readonly<Record<string, { options: SceneOptions; play(
     },
   },
   'promotion claims': {
-    options: { document: document('', 2, { resources: [DATA, ...GROUP] }) },
+    options: { document: document('', 2, { resources: [DATA, ...GROUP], volume: { promotesConsistent: false } }) },
     play(scene) {
       accept(scene, 'node-1', { type: 'claim-promotion', resource: DATA, node: 'node-1' });
       accept(scene, 'node-1', { type: 'release-promotion', resource: DATA });
+      scene.cluster.cutPower(scene.cluster.host('node-2'), 'test action');
+      scene.runFor(30_000);
+      accept(scene, 'node-1', { type: 'use-local-data', resources: [DATA], confirm: ['node-2'] });
     },
   },
   'measured fence device': {

@@ -102,6 +102,7 @@ function missedGoals(evidence: Evidence): readonly CommandError[] {
     ...error('not-running', down, (names) => t`The command has left ${names} stopped or blocked.`),
     ...error('not-restarted', unrestarted, (names) => t`The cluster did not restart ${names}.`),
     ...error('not-moved', notMoved(evidence), (names) => t`The cluster did not complete the move of ${names}.`),
+    ...error('not-running', notPromoted(evidence), (names) => t`The cluster did not promote ${names}.`),
     ...notPoweredOn(evidence),
   ];
 }
@@ -164,6 +165,13 @@ function notRunning({ command, outcome: { blocked, incidents } }: Evidence): str
   return blocked
     .filter(({ resource, wasBefore }) => !wasBefore && (!mayStopServices(command) || failed.has(resource)))
     .map(({ resource }) => resource);
+}
+
+function notPromoted({ command, now }: Evidence): string[] {
+  if (command.type !== 'use-local-data') return [];
+  return command.resources.filter((resource) =>
+    primitivesNamed(now.configuration, resource).every((placed) => !now.of.get(idOf(placed))?.promoted.length),
+  );
 }
 
 function notRestarted(evidence: Evidence): string[] {

@@ -45,6 +45,7 @@ const COMMAND_LEVELS: Readonly<Record<ClusterCommand['type'], number>> = {
   'revoke-token': 1,
   'create-invitation': 1,
   'use-invitation': 1,
+  'use-local-data': 1,
   'withdraw-invitation': 1,
   acknowledge: 1,
   unacknowledge: 1,

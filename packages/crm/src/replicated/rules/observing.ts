@@ -13,6 +13,7 @@ const ACTING: readonly ClusterCommand['type'][] = [
   'power-on',
   'test-failover',
   'measure-fencing',
+  'use-local-data',
 ];
 
 export const observerRefusal = (

@@ -24,6 +24,7 @@ import { listFailures } from '../../replicated/state/failures.ts';
 import type { StoredAcknowledgment } from '../../replicated/state/incidents.ts';
 import { clusterModel } from '../../scheduling/cluster-model.ts';
 import { attemptFor, countdownFor } from '../countdowns.ts';
+import { recoveryAdvisor } from '../stranded-volumes.ts';
 import { currentTakeovers, type TakeoverOutlook } from '../takeover-outlook.ts';
 import type { StatusInput } from '../view-input.ts';
 import { warningsOf } from '../warnings.ts';
@@ -59,6 +60,8 @@ export interface HealthFacts {
   readonly attemptFor: (resource: string) => ReturnType<typeof attemptFor>;
   /** Takes a primitive or an instance. */
   readonly allowsRetry: (resource: string) => boolean;
+  /** Returns the advice for a resource that waits for the DRBD data of an absent node. */
+  readonly recoveryAdviceFor: (resource: string) => string | null;
   readonly standbyRequestOf: (node: string) => Pick<Override, 'by' | 'reason' | 'at'> | undefined;
   /** The floating address of each primitive that has one. */
   readonly addresses: ReadonlyMap<string, string>;
@@ -126,6 +129,7 @@ export function collectHealthFacts(input: StatusInput, status: HealthFacts['stat
       const own = configuration && primitiveOf(configuration, resource);
       return !own || allowsRetry(configuration, own);
     },
+    recoveryAdviceFor: recoveryAdvisor(input),
     absenceOf: (node) => seqAt(state, `node ${node}`),
     addresses: new Map(
       (configuration ? floatingAddresses(configuration) : []).map(({ resource, address }) => [resource, address]),

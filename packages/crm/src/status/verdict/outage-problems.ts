@@ -133,6 +133,8 @@ function repairStep({ attemptFor, allowsRetry }: HealthFacts, top: string, resou
 
 function outageStep(facts: HealthFacts, resource: string, cause: OutageCause | null): NextStep | null {
   const { status, attemptFor } = facts;
+  const recovery = facts.recoveryAdviceFor(resource);
+  if (recovery) return nextStepOf(recovery);
   if (cause?.type === 'replica-frozen') return nextStepOf(renderPhrase(cause.remedy));
   if (cause?.type === 'unreachable') return nextStepOf(t`Repair the network of ${cause.node}.`);
   if (cause?.type === 'unanswered' && cause.isSinceStart && !cause.isUnmonitored && status.settled)

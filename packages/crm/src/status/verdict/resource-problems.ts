@@ -63,15 +63,20 @@ const OVERRIDE_PROBLEMS: Record<Override['kind'], (facts: HealthFacts, override:
       nodes: node === null ? [] : [node],
     };
   },
-  promotion: ({ servicesWith, status }, { node, resource, at }) => ({
-    kind: 'data',
-    identity: [resource, at],
-    state: 'no-redundancy',
-    summary: t`Only ${node ?? ''} has up-to-date data for ${resource ?? ''}.`,
-    ...redundancyAdvice(status.replicas.filter((copy) => copy.resource === resource)),
-    services: servicesWith([resource ?? '']),
-    nodes: [node ?? ''],
-  }),
+  promotion({ servicesWith, status, recoveryAdviceFor }, { node, resource, at }) {
+    const copies = status.replicas.filter((copy) => copy.resource === resource);
+    const isRunning = copies.some((copy) => copy.node === node);
+    const recovery = recoveryAdviceFor(resource ?? '') ?? (isRunning ? null : t`Start the replica on ${node ?? ''}.`);
+    return {
+      kind: 'data',
+      identity: [resource, at],
+      state: 'no-redundancy',
+      summary: t`Only ${node ?? ''} has up-to-date data for ${resource ?? ''}.`,
+      ...(recovery ? { nextStep: nextStepOf(recovery) } : redundancyAdvice(copies)),
+      services: servicesWith([resource ?? '']),
+      nodes: [node ?? ''],
+    };
+  },
 };
 
 const editStep = (setting: string) => nextStepOf(t`To remove the setting ${setting}, run: nyxctl config edit`);

@@ -135,7 +135,7 @@ export function upToDateDataCause(lookup: PlanIndex, resource: string, away: rea
   const override = overrideOf(lookup, 'promotion', resource);
   if (!override?.node || !override.resource) return null;
   const { node, at } = override;
-  const lost = t`bring ${node} back online. Only if it is permanently lost, allow promotion with outdated data: /run/nyx/programs/drbd-unfence-peer ${override.resource}`;
+  const lost = t`bring ${node} back online`;
   return plainCause(
     t`only ${node} has had up-to-date data for ${override.resource} since ${writtenMomentWords(at)}; the other nodes are outdated`,
     { behind: away, remedy: remedy({ instructions: away.length === 0 ? null : lost, command: 'status' }) },

@@ -21,6 +21,7 @@ const NEEDS_ALL_DISKS: readonly string[] = [
   'start',
   'claim-promotion',
   'release-promotion',
+  'use-local-data',
   'put-user',
   'remove-user',
   'end-sessions',

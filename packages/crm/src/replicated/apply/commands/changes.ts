@@ -53,6 +53,7 @@ import { unknownNode } from '../names.ts';
 import { configureArbitration } from '../nodes/arbitration.ts';
 import { inheritAccess } from '../nodes/unfencing.ts';
 import { lastNodeRefusal } from './last-node.ts';
+import { localDataRefusal } from './local-data.ts';
 import { locationsBeforeCommand } from './locations.ts';
 import { dropUnconfiguredAttributes, updateDeviceRecords, updateNodeRecords } from './obsolete-records.ts';
 import { configuredOverrides, lostClaimRefusal, type OverrideCommand, overridesAfter } from './overrides.ts';
@@ -167,6 +168,25 @@ export function draftOverrides(context: CommandContext, command: OverrideCommand
   const { overrides } = basisOf(state);
   const held = overridesAfter(configuration, withCommitted(state, { overrides }), command, request);
   return 'code' in held ? held : { ...unchangedDraft(state), ...held };
+}
+
+/** The claims change hands in one step, so an old host that returns is never promoted before it has resynchronized. */
+export function draftLocalData(context: CommandContext, command: CommandOf<'use-local-data'>): Draft | Refusal {
+  const { state, requester, writer, sender: node } = context;
+  const basis = basisOf(state).overrides;
+  const refusal = localDataRefusal({ ...context, state: withCommitted(state, { overrides: basis }) }, command);
+  if (refusal) return refusal;
+  const resources = [...new Set(command.resources)];
+  const claim = { kind: 'promotion', node, ...requester, at: isoTime(writer.epochMs) } as const;
+  const overrides = [
+    ...basis.filter(({ kind, resource }) => kind !== 'promotion' || !resources.includes(resource ?? '')),
+    ...resources.map((resource) => ({ ...claim, resource })),
+  ];
+  return {
+    ...unchangedDraft(state),
+    overrides,
+    summary: { code: 'local-data-chosen', parameters: { resources, node } },
+  };
 }
 
 export function draftAccess({ state }: CommandContext, command: AccessCommand): Draft | Refusal {

@@ -105,6 +105,7 @@ function isSatisfied(context: Configured, command: ClusterCommand): boolean {
     case 'restart':
     case 'test-failover':
     case 'use-invitation':
+    case 'use-local-data':
       return false;
     default:
       return assertNever(command, 'command');

@@ -1,0 +1,72 @@
+/** Advises on DRBD volumes that cannot be promoted until their absent peer returns, or an operator gives up its data. */
+
+import { type ReplicatedDisk, replicatedDisks, serviceLayout } from '@nyx/config';
+import type { WhyAnswer } from '@nyx/contract';
+import { listedInFull, t, withoutPeriod } from '@nyx/foundation';
+import { localDiskRefusal, replicaPeers } from '../replicated/apply/commands/local-data.ts';
+import { primitivesNamed } from '../replicated/apply/names.ts';
+import { isOnline } from '../replicated/machines/node-machine.ts';
+import { type ConfiguredState, isGone, type NodeRecord } from '../replicated/state/cluster-state.ts';
+import { mayBePromotedAt } from '../replicated/state/instance-queries.ts';
+import { claimantOf } from '../replicated/state/overrides.ts';
+import { isVolumeManaged } from '../replicated/state/volume-standing.ts';
+import type { StatusInput } from './view-input.ts';
+
+type Cluster = Pick<StatusInput, 'state' | 'configuration'>;
+
+/** Returns the volume's peers if they are all gone and the replica on `node` waits for them. Otherwise returns `null`. */
+function waitOf(cluster: ConfiguredState, disk: ReplicatedDisk, { name: node, replicas }: NodeRecord) {
+  const { state } = cluster;
+  const copy = replicas.find(({ name }) => name === disk.name);
+  if (!copy || copy.connection === 'Connected' || mayBePromotedAt(state, disk.primitive, node)) return null;
+  if (copy.disk === 'UpToDate' && (claimantOf(state, disk.resource) ?? node) === node) return null;
+  const peers = replicaPeers(cluster, disk, node);
+  if (peers.length === 0 || !peers.every(isGone) || !isVolumeManaged(cluster, disk, node)) return null;
+  return {
+    disk,
+    node,
+    peers: peers.map(({ name }) => name),
+    isUsable: localDiskRefusal(disk.resource, node, copy) === null,
+  };
+}
+
+/** Returns the primitive together with all primitives that need it. */
+function withDependents({ configuration }: ConfiguredState, primitive: string): ReadonlySet<string> {
+  const found = new Set([primitive]);
+  for (const id of found)
+    for (const { dependent } of serviceLayout(configuration).neededBy.get(id) ?? []) found.add(dependent);
+  return found;
+}
+
+/** Returns a function that gives the advice for a resource that is, or needs, such a volume, and `null` for any other. */
+export function recoveryAdvisor({ state, configuration }: Cluster): (resource: string) => string | null {
+  // Until the cluster has settled, it may still promote a disk that is only `Consistent`.
+  if (configuration === null || !state.settled) return () => null;
+  const cluster = { state, configuration };
+  const waits = replicatedDisks(configuration)
+    .flatMap((disk) => state.nodes.filter(isOnline).flatMap((node) => waitOf(cluster, disk, node) ?? []))
+    .map((wait) => ({ ...wait, blocked: withDependents(cluster, wait.disk.primitive) }));
+  return (resource) => {
+    const own = waits.filter(({ blocked }) =>
+      primitivesNamed(configuration, resource).some(({ primitive }) => blocked.has(primitive.id)),
+    );
+    const [first] = own;
+    if (!first) return null;
+    const { node, peers } = first;
+    if (own.some(({ isUsable }) => !isUsable))
+      return t`Start ${listedInFull(peers)}, because ${node} has no complete copy of the data.`;
+    const volumes = own.filter((each) => each.node === node).map(({ disk }) => disk.resource);
+    return t`Start ${listedInFull(peers)}, which may have newer data. As a last resort, if it is permanently lost and powered off, give up those writes with \`nyxctl recover --confirm=${peers.join(',')} --use-local-data=${volumes.join(',')}\` on ${node}.`;
+  };
+}
+
+/** Replaces the suggestion in an explanation of `resource`, because the scheduler does not know the states of the disks. */
+export function withRecoveryAdvice<Answer extends Pick<WhyAnswer, 'suggestion'>>(
+  cluster: Cluster,
+  resource: string,
+  answer: Answer,
+): Answer {
+  const advice = recoveryAdvisor(cluster)(resource);
+  if (advice === null) return answer;
+  return { ...answer, suggestion: { instructions: withoutPeriod(advice), command: null, assumption: null } };
+}
