@@ -33,6 +33,12 @@ export const RUN_SEPARATELY = [
     because: 'DRBD needs a separate kernel',
   },
   {
+    lines: /^nyxctl ((stop|start|cleanup|move) data\b|recover .*--use-local-data)/,
+    page: 'docs/guides/drbd.md',
+    by: 'e2e drbd-guide',
+    because: 'DRBD needs a separate kernel',
+  },
+  {
     lines: /^nyxctl fence-device add hypervisor /,
     page: 'docs/guides/fencing.md',
     by: 'e2e hypervisor',

@@ -10,7 +10,7 @@ import { REPOSITORY } from './image.ts';
 /** Returns the code block of `page` whose first line is a comment starting with `title`, without that line. */
 export function documentedBlock(page: string, title: string): string {
   const text = readFileSync(join(REPOSITORY, 'docs', page), 'utf8');
-  const blocks = [...text.matchAll(/^```\w+\n# ([^\n]*)\n(.*?)^```$/gms)];
+  const blocks = [...text.matchAll(/^ *```\w+\n *# ([^\n]*)\n(.*?)^ *```$/gms)];
   const [, , block] = blocks.find(([, first]) => first?.startsWith(title)) ?? [];
   if (block === undefined) throw new Error(`docs/${page} has no code block with the title "${title}"`);
   return block;

@@ -85,11 +85,10 @@ const FEATURES: readonly Check[] = [
     step('fuzz', 2, 'pnpm fuzz scheduler'),
     step('pacemaker', 15, 'pnpm compare pacemaker'),
   ]),
-  check(
-    'drbd',
-    'the support for DRBD, promotion or fencing',
-    divided('rare', 10, 'pnpm e2e drbd', Object.keys(RARE_FAULTS), 4),
-  ),
+  check('drbd', 'the support for DRBD, promotion or fencing', [
+    ...divided('rare', 10, 'pnpm e2e drbd', Object.keys(RARE_FAULTS), 4),
+    step('guide', 25, 'pnpm e2e drbd-guide'),
+  ]),
   check('witness', 'the witness, its stores or self-fencing', [
     step('faults', 15, 'pnpm e2e witness'),
     ...divided('drbd', 12, 'pnpm e2e drbd-witness', Object.keys(WITNESS_FAULTS), 2),

@@ -117,7 +117,7 @@ test.each(RUN_SEPARATELY)(
   'the command that only $by runs, because $because, is on the page that this script follows',
   ({ lines, page, by }) => {
     const typed = commandLinesIn(pageAt(page)).filter((line) => lines.test(line));
-    expect(typed).toHaveLength(1);
+    expect(typed).not.toEqual([]);
     expect(LINES.filter((line) => lines.test(line) && !line.includes(' DISK '))).toEqual(typed);
     expect(Object.keys(SCRIPTS.e2e?.commands ?? {}).map((name) => `e2e ${name}`)).toContain(by);
   },

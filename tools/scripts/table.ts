@@ -56,6 +56,7 @@ export const SCRIPTS: Readonly<Record<string, Script>> = {
     summary: 'Run an end-to-end test that goes beyond the suites, as root',
     commands: {
       drbd: program('The reference stack with DRBD and IPMI', 'test/machines/replicated-disk.ts'),
+      'drbd-guide': program('The procedures of the DRBD guide', 'test/machines/drbd-guide.ts'),
       'drbd-witness': program('DRBD with a witness and softdog', 'test/machines/drbd-witness.ts'),
       'drbd-adoption': program('Adoption of a Pacemaker cluster with DRBD', 'test/machines/drbd-adoption.ts'),
       hypervisor: program('Fencing through libvirt', 'test/machines/hypervisor.ts'),

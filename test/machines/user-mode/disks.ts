@@ -10,6 +10,8 @@ const UNPACK_DEBIAN = join(import.meta.dirname, 'unpack-debian');
 /** An empty disk that keeps its contents across power cycles. Its device-mapper table can inject I/O errors. */
 export const DATA_DISK = '/dev/dm-0';
 export const DATA_BYTES = 16 * 1024 * 1024;
+/** The space behind that disk, from which a test can make further disks. */
+export const SPARE_BYTES = 256 * 1024 * 1024;
 export const dataDiskTable = (state: 'working' | 'failed'): string =>
   `0 ${DATA_BYTES / 512} ${state === 'working' ? 'linear /dev/ubdc 0' : 'error'}`;
 

@@ -18,7 +18,7 @@ import { json } from 'node:stream/consumers';
 import { SimulatedBmc } from '../../../tools/lab/bmc.ts';
 import { macAddress, run } from '../image.ts';
 import { Machine, sshArgumentsFor } from '../machine.ts';
-import { DATA_BYTES } from './disks.ts';
+import { DATA_BYTES, SPARE_BYTES } from './disks.ts';
 import { bmcAddress, GUEST_USER, guestAddress, NETWORKS, type Network, setConnected, tapDevice } from './networks.ts';
 
 /** The login for the simulated BMCs. */
@@ -65,7 +65,7 @@ export class Guest extends Machine {
     const data = join(options.directory, 'data');
     mkdirSync(options.directory);
     writeFileSync(data, '');
-    truncateSync(data, DATA_BYTES);
+    truncateSync(data, DATA_BYTES + SPARE_BYTES);
     for (const path of [options.directory, data]) chownSync(path, GUEST_USER, GUEST_USER);
   }
 

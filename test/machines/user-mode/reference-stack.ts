@@ -31,7 +31,7 @@ export async function runReplicate(guest: Guest, options = '', line = guideRepli
 }
 
 /** Adds the volume in maintenance mode, so that nothing starts before its timeouts have been increased. */
-async function addVolume([first, second]: Pair<Guest>, replicate: string): Promise<void> {
+export async function addVolume([first, second]: Pair<Guest>, replicate: string): Promise<void> {
   await eventually('the cluster forms', async () => {
     return (await statusOf(second))?.nodes.every(({ state }) => state === 'online') === true;
   });
