@@ -278,7 +278,7 @@ describe('a declaration', { timeout: 60_000 }, () => {
     await jsonOf('defaults set migration-threshold=7');
     const { settings: defaults } = await jsonOf('defaults show');
     expect(defaults).toContainEqual({ key: 'migration-threshold', value: '7', configured: true });
-    expect(defaults).toContainEqual({ key: 'operation-timeout', value: '20s', configured: false });
+    expect(defaults).toContainEqual({ key: 'stickiness', value: '100', configured: false });
   });
 
   it('never overwrites another file with a backup', async () => {

@@ -445,7 +445,7 @@ const withoutWitness: fc.Arbitrary<ClusterConfiguration> = skeleton.chain((shape
       .tuple(
         allMeta,
         fc.record({
-          operationTimeoutMs: between(100, DAY),
+          operationTimeoutMs: fc.option(between(100, DAY)),
           startFailureIsFatal: fc.boolean(),
           concurrentStarts: between(1, 256),
           fencingGracePeriodMs: fc.option(between(0, 600_000)),

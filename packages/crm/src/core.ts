@@ -2,6 +2,7 @@
  * The manager without its I/O: the decision logic, the message codec and the state log format. The simulator uses it.
  */
 export {
+  defaultTimeoutMs,
   detectionSkewMs,
   type PlacedPrimitive,
   placedPrimitives,

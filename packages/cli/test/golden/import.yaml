@@ -55,6 +55,7 @@ defaults:
   migration-threshold: never
   failure-timeout: never
   when: { hours 22- and weekdays 6: { stickiness: 0 } }
+  operation-timeout: 20s
 alerts:
   log-events:
     to: ocf

@@ -253,7 +253,7 @@ function settingsWhile(value: NonNullable<MetaValue['when']>): Pick<WrittenMeta,
 const defaults = ({ defaults: value = {}, options = {} }: DocumentValue): ConfigurationDefaults => ({
   ...META_DEFAULTS,
   ...meta(value),
-  operationTimeoutMs: orNull(value['operation-timeout']) ?? DEFAULTS.operationTimeoutMs,
+  operationTimeoutMs: orNull(value['operation-timeout']),
   startFailureIsFatal: options['start-failure-is-fatal'] ?? DEFAULTS.startFailureIsFatal,
   concurrentStarts: options['concurrent-starts'] ?? DEFAULTS.concurrentStarts,
   fencingGracePeriodMs: orNull(options['fencing-grace-period']),

@@ -341,7 +341,7 @@ export function defaultsValues(defaults: ClusterConfiguration['defaults']) {
   return {
     defaults: entries<Exclude<KeysOf<Section<'defaults'>>, keyof MetaValue>>({
       ...metaEntries(meta),
-      'operation-timeout': formatDuration(operationTimeoutMs),
+      'operation-timeout': durationUnless(null, operationTimeoutMs),
     }),
     options: entries<KeysOf<Section<'options'>>>({
       'start-failure-is-fatal': startFailureIsFatal,

@@ -371,8 +371,8 @@ export interface PlacementConfiguration {
 /** Cluster-wide defaults, which a resource or its group can override. */
 export interface ConfigurationDefaults extends ResourceMeta {
   readonly when?: readonly SettingsWhile[];
-  /** The operation timeout if neither the resource nor the agent's metadata sets one. */
-  readonly operationTimeoutMs: number;
+  /** The least timeout of an operation that has none of its own. With `null`, the agent's recommendation decides. */
+  readonly operationTimeoutMs: number | null;
   /** If true, one failed start moves the resource, regardless of its migration threshold. */
   readonly startFailureIsFatal: boolean;
   /** How many starts, promotions, reloads and outgoing live migrations may run on one node at once. */

@@ -34,7 +34,7 @@ export const META_DEFAULTS: ResourceMeta = {
 
 export const DEFAULTS: ConfigurationDefaults = {
   ...META_DEFAULTS,
-  operationTimeoutMs: 20_000,
+  operationTimeoutMs: null,
   // A failed start rarely succeeds on retry, so try another node right away.
   startFailureIsFatal: true,
   concurrentStarts: 16,
@@ -42,6 +42,14 @@ export const DEFAULTS: ConfigurationDefaults = {
   acceptsDataLoss: false,
   withoutQuorum: 'stop',
 };
+
+const OPERATION_TIMEOUT_MS = 20_000;
+
+/** Returns the timeout of an operation that has none of its own. A recommendation never shortens `operation-timeout`. */
+export const defaultTimeoutMs = (
+  { operationTimeoutMs }: ConfigurationDefaults,
+  recommendedMs: number | null = null,
+): number => Math.max(operationTimeoutMs ?? 0, recommendedMs ?? 0) || OPERATION_TIMEOUT_MS;
 
 export const PLACEMENT: PlacementConfiguration = {
   optIn: false,

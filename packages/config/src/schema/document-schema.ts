@@ -343,7 +343,7 @@ const Defaults = Mapping({
   ...meta,
   'operation-timeout': Type.Optional(
     Duration(
-      'The timeout of an operation if neither the resource nor its agent specifies one. Default: 20s.',
+      "The timeout of an operation that has none of its own, unless its agent recommends more. Default: the agent's recommendation, or else 20s.",
       100,
       DAY,
     ),

@@ -5,7 +5,7 @@ import { Duration, Entries, Mapping, OneOf, VerbatimText } from './schema-vocabu
 const DAY = 86_400_000;
 
 const OperationTimeout = Duration(
-  "The operation's timeout. Default: the agent's recommendation, or else defaults.operation-timeout.",
+  "The operation's timeout. Default: the longer of the agent's recommendation and defaults.operation-timeout.",
   100,
   DAY,
 );

@@ -1,6 +1,6 @@
 /** Builds the `dispatch` message that the DC multicasts for the ready actions of a plan. */
 
-import { type CloneConfiguration, type PrimitiveConfiguration, primitiveOf } from '@nyx/config';
+import { type CloneConfiguration, defaultTimeoutMs, type PrimitiveConfiguration, primitiveOf } from '@nyx/config';
 import type { GraphAction, Schedule } from '@nyx/scheduler';
 import type { Dispatch, DispatchedOperation } from '../../replicated/messages/messages.ts';
 import { isNotified } from '../../replicated/model/clone-model.ts';
@@ -161,7 +161,7 @@ function notificationOf(input: DispatchInput, notification: InstanceNotification
     agent: start.agent,
     operation: 'notify',
     intervalMs: 0,
-    timeoutMs: settings.find(({ name }) => name === 'notify')?.timeoutMs ?? configuration.defaults.operationTimeoutMs,
+    timeoutMs: settings.find(({ name }) => name === 'notify')?.timeoutMs ?? defaultTimeoutMs(configuration.defaults),
     expectedExitCode: 0,
     parameters: start.parameters,
     secrets: start.secrets,

@@ -2,6 +2,7 @@
 
 import {
   type ClusterConfiguration,
+  defaultTimeoutMs,
   type MonitorSettings,
   mayMigrate,
   type OperationSettings,
@@ -42,7 +43,7 @@ const resolvedIn = memoized(
     >(),
 );
 
-/** Returns a primitive's operations. Settings come from the configuration, then agent metadata, then the defaults. */
+/** Returns a primitive's operations. Its own settings come first, then agent metadata and the defaults. */
 export function operationModels(
   configuration: ClusterConfiguration,
   placed: PlacedPrimitive,
@@ -63,23 +64,26 @@ function resolveOperations(
 ): readonly ResolvedOperation[] {
   const { primitive, clone } = placed;
   const { monitors: configured, ...singles } = primitive.operations;
-  const fallback = configuration.defaults.operationTimeoutMs;
-  const advertisedTimeout = (name: string, depth = 0): number | null =>
-    advertised?.operations.find((operation) => operation.name === name && operation.depth === depth)?.timeoutMs ?? null;
+  const { defaults } = configuration;
+  const timeoutOf = (name: string): number =>
+    defaultTimeoutMs(
+      defaults,
+      advertised?.operations.find((each) => each.name === name && each.depth === 0)?.timeoutMs,
+    );
   const single = ([name, settings]: readonly [string, OperationSettings]): ResolvedOperation => ({
     name,
     intervalMs: 0,
-    timeoutMs: settings.timeoutMs ?? advertisedTimeout(name) ?? fallback,
+    timeoutMs: settings.timeoutMs ?? timeoutOf(name),
     ...(settings.onFail === null ? {} : { onFail: settings.onFail }),
     ...(settings.options && { options: settings.options }),
   });
-  const monitorTimeoutMs = advertisedTimeout('monitor') ?? fallback;
-  // A probe runs the same agent action as a monitor, so it gets the longest configured monitor timeout.
-  const written = (configured ?? []).flatMap(({ timeoutMs }) => timeoutMs ?? []);
+  const monitorTimeoutMs = timeoutOf('monitor');
+  // A probe runs the same agent action as a monitor, so it gets the longest timeout of the configured monitors.
+  const written = (configured ?? []).map(({ timeoutMs }) => timeoutMs ?? monitorTimeoutMs);
   const probeTimeoutMs = written.length > 0 ? Math.max(...written) : monitorTimeoutMs;
   const probe: OperationModel = { name: 'monitor', intervalMs: 0, timeoutMs: probeTimeoutMs };
   const hasRoles = clone !== null && clone.promotion !== null;
-  const wanted = configured ?? recommendedMonitors(advertised, hasRoles);
+  const wanted = configured ?? recommendedMonitors(configuration, advertised, hasRoles);
   const own = hasRoles ? withRoles(wanted) : wanted;
   const monitors = (configuration.observing && !clone ? withStoppedMonitor(own) : own).map(
     (monitor): ResolvedOperation => ({
@@ -103,7 +107,9 @@ function resolveOperations(
     : [];
   const all = [...names.map((name) => single([name, singles[name]])), ...migration, probe, ...monitors];
   const pauseMs = pauseAllowanceMs(configuration.timing);
-  return pauseMs === 0 ? all : all.map((each) => ({ ...each, timeoutMs: (each.timeoutMs ?? fallback) + pauseMs }));
+  return pauseMs === 0
+    ? all
+    : all.map((each) => ({ ...each, timeoutMs: (each.timeoutMs ?? timeoutOf(each.name)) + pauseMs }));
 }
 
 /** An observer must notice that Pacemaker has started the resource on another node. */
@@ -126,13 +132,23 @@ function monitorParameters({ checkLevel, options = {} }: MonitorSettings): Pick<
 }
 
 /** Returns the agent's recommended monitors of depth 0. Deeper checks cost more, and run only if configured. */
-function recommendedMonitors(advertised: AgentRecommendations | null, hasRoles: boolean): readonly MonitorSettings[] {
+function recommendedMonitors(
+  { defaults }: ClusterConfiguration,
+  advertised: AgentRecommendations | null,
+  hasRoles: boolean,
+): readonly MonitorSettings[] {
   const plain = (advertised?.operations ?? []).filter(({ name, depth }) => name === 'monitor' && depth === 0);
   const advertisedFor = (role: string) => plain.find((operation) => (operation.role ?? 'Started') === role);
   const roles: readonly MonitorSettings['role'][] = hasRoles ? ['Promoted', 'Unpromoted'] : ['Started'];
   return roles.map((role) => {
     const { intervalMs = null, timeoutMs = null } = advertisedFor(role) ?? advertisedFor('Started') ?? {};
-    return { intervalMs: intervalMs || MONITOR_INTERVAL_MS, timeoutMs, onFail: null, role, checkLevel: 0 };
+    return {
+      intervalMs: intervalMs || MONITOR_INTERVAL_MS,
+      timeoutMs: timeoutMs && defaultTimeoutMs(defaults, timeoutMs),
+      onFail: null,
+      role,
+      checkLevel: 0,
+    };
   });
 }
 

@@ -5,7 +5,7 @@
  * The caller knows the fault, so it states the {@link Outcome} that the documentation promises. The checker compares it
  * with the true state of the hosts and with the public status, and reads nothing else from the managers.
  */
-import { placedPrimitives, type StatusView } from '@nyx/crm/core';
+import { defaultTimeoutMs, placedPrimitives, type StatusView } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import type { FenceOrder } from '../world/fence-devices.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
@@ -50,7 +50,7 @@ function recoveryBoundMs(configuration: ClusterConfiguration): number {
   const placed = placedPrimitives(configuration);
   const attempts = Math.max(...placed.map(({ meta }) => meta.migrationThreshold ?? 1));
   const attemptMs =
-    monitorIntervalMs(configuration) + OPERATIONS_PER_ATTEMPT * configuration.defaults.operationTimeoutMs;
+    monitorIntervalMs(configuration) + OPERATIONS_PER_ATTEMPT * defaultTimeoutMs(configuration.defaults);
   const fencingMs = Math.max(0, ...configuration.fencing.devices.map(({ timeoutMs }) => timeoutMs));
   return configuration.nodes.length * (attempts * attemptMs + 2 * fencingMs + REJOIN_MS);
 }
@@ -84,7 +84,7 @@ export class ServicesRecover implements ManagedChecker {
       .map(({ primitive }) => primitive.id);
     this.#boundMs = recoveryBoundMs(configuration);
     this.availability = new ServiceIsAvailable(cluster, { ...service, boundMs: this.#boundMs });
-    this.#quietMs = monitorIntervalMs(configuration) + configuration.defaults.operationTimeoutMs;
+    this.#quietMs = monitorIntervalMs(configuration) + defaultTimeoutMs(configuration.defaults);
   }
 
   /**
