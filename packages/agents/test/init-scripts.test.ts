@@ -1,4 +1,4 @@
-import { mkdirSync, symlinkSync } from 'node:fs';
+import { existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { OperationResult } from '../src/index.ts';
 import { AgentBed } from './agent-bed.ts';
@@ -31,6 +31,18 @@ test('starts, monitors and stops an init script', async () => {
   // Without this variable, Debian's scripts redirect to systemd, which could stop the service without the cluster
   // knowing.
   expect(bed.read('runs.direct')).toBe('true\n');
+});
+
+test.each([
+  ['succeeds once a slow daemon is gone', 'rm RUNS', 60_000, { exitCode: 0 }],
+  ['fails if the daemon stays', ':', 1500, { exitCode: 1 }],
+])('a stop %s', async (_, afterStatus, timeoutMs, result) => {
+  const runs = bed.path('runs');
+  writeFileSync(runs, '');
+  bed.initScript('web', `[ $1 != stop ] || exit 0; [ -e RUNS ] || exit 3; ${afterStatus}`.replaceAll('RUNS', runs));
+  const stop = { ...bed.request('web', 'stop'), agent: 'lsb:web', timeoutMs };
+  expect(await bed.agents().executor.execute(stop)).toMatchObject(result);
+  expect(existsSync(runs)).toBe(result.exitCode !== 0);
 });
 
 test('the service class uses the init script if there is no unit', async () => {

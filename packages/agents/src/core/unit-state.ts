@@ -65,6 +65,8 @@ export interface UnitState extends UnitRelations {
   readonly connections: readonly string[];
   readonly stopsWhenUnneeded: boolean;
   readonly refusesStop: boolean;
+  /** True if the unit stays active without processes. */
+  readonly remainsAfterExit: boolean;
   /** True for a long-running service whose unit file belongs to no package. */
   readonly isLocalDaemon: boolean;
 }
@@ -95,6 +97,7 @@ export const UNIT_PROPERTIES = [
   'FragmentPath',
   'StopWhenUnneeded',
   'RefuseManualStop',
+  'RemainAfterExit',
   ...Object.values(RELATIONS).flat(),
 ].join(',');
 
@@ -148,6 +151,7 @@ function unitState(printed: string): UnitState {
     connections: accepts ? [text('Id').replace(/(?:@.*)?\.socket$/, '@*.service')] : [],
     stopsWhenUnneeded: text('StopWhenUnneeded') === 'yes',
     refusesStop: text('RefuseManualStop') === 'yes',
+    remainsAfterExit: text('RemainAfterExit') === 'yes',
     isLocalDaemon: text('Type') !== 'oneshot' && /^\/(?:etc|usr\/local)\//.test(text('FragmentPath')),
     parts: related('parts'),
     partOf: related('partOf'),

@@ -1,8 +1,9 @@
 /** Lists and describes the systemd units and init scripts on this host that can be used as resources. */
-import { NyxError, parseAgentName, probeDaemons, systemdUnit, t } from '@nyx/foundation';
+import { NyxError, parseAgentName, probeDaemons, t } from '@nyx/foundation';
 import type { HostUnit } from '../contract.ts';
 import type { AgentMetadata } from '../core/agent-metadata.ts';
 import { hostNeeds } from '../core/host-needs.ts';
+import { isNative } from '../core/script-unit.ts';
 import { scriptMetadata, unitMetadata } from '../core/service-metadata.ts';
 import { partsOf } from '../core/unit-graph.ts';
 import { probeHazards, startHazards, stateHazards, stopHazards, type UnitHazard } from '../core/unit-hazards.ts';
@@ -10,6 +11,7 @@ import { runs, type UnitState, unusable } from '../core/unit-state.ts';
 import { findInitScript, isInitScriptEnabled, listInitScripts } from './agent-files.ts';
 import type { AgentProcessContext } from './agent-process.ts';
 import { HostCommands } from './host-commands.ts';
+import { unitOf } from './systemd-class.ts';
 import { isSystemdHost, noSystemdReason, SystemdUnits } from './systemd-units.ts';
 import { readUnitFacts } from './unit-facts.ts';
 
@@ -37,13 +39,12 @@ export class HostServices {
     const name = parseAgentName(agent);
     if (name instanceof NyxError) return name;
     const { type } = name;
-    if (name.class === 'lsb') return this.#scriptMetadata(agent, type);
-    const unit = systemdUnit(type);
+    const unit = unitOf(agent);
     const states = await this.#states([unit]).catch((cause: Error) => unreadable(agent, cause));
     if (states instanceof NyxError) return states;
     const state = states?.[0] ?? null;
-    const isScript = name.class === 'service' && (state === null || state.loadState === 'not-found');
-    if (isScript) return this.#scriptMetadata(agent, type);
+    const hasUnit = name.class === 'lsb' ? isNative(state) : state !== null && state.loadState !== 'not-found';
+    if (name.class !== 'systemd' && !hasUnit) return this.#scriptMetadata(agent, type);
     const missing = state === null ? noSystemdReason() : unusable(unit, state);
     if (state === null || missing !== null) return notInstalled(agent, missing);
     const isGenerated = state.fileState === 'generated';
@@ -69,14 +70,16 @@ export class HostServices {
   async hazards(agent: string): Promise<readonly UnitHazard[]> {
     const name = parseAgentName(agent);
     if (name instanceof NyxError || name.class === 'fence' || !(await isSystemdHost())) return [];
-    const units = name.class === 'ocf' ? hostNeeds(agent).units : [systemdUnit(name.type)];
+    const units = name.class === 'ocf' ? hostNeeds(agent).units : [unitOf(agent)];
     const found = await Promise.all(units.map((unit) => readUnitFacts(this.#systemd(), unit).catch(() => null)));
-    // An OCF agent or init script has its own monitor and stop, so only a start of the unit matters.
-    const isUnit = name.class !== 'ocf' && name.class !== 'lsb';
+    const isScript = name.class === 'lsb';
+    const scriptUnits = isScript ? await this.#states(units).catch(() => null) : null;
+    // An OCF agent, or an init script without a native unit, stops the service itself, so only a start of the unit matters.
+    const isUnit = isScript ? scriptUnits?.some(isNative) : name.class !== 'ocf';
     const own = found.flatMap((facts) => {
       if (facts === null) return [];
       return isUnit
-        ? [...stateHazards(facts.unit), ...startHazards(facts)]
+        ? [...(isScript ? [] : stateHazards(facts.unit)), ...startHazards(facts)]
         : startHazards({ ...facts, restartFiles: [] });
     });
     const related = this.#systemd().query((lookup) =>

@@ -76,7 +76,7 @@ class InheritedRun {
     }
     if (status === null) {
       // The manager itself ran the steps of this operation. Only a systemd job has continued without it.
-      const isJob = action === 'start' && /^(systemd|service):/.test(agent) && (await isSystemdHost());
+      const isJob = action === 'start' && !agent.startsWith('ocf:') && (await isSystemdHost());
       return isJob ? this.#followStartJob() : cutOff();
     }
     // The script may have made only the fast attempt, after which the previous manager would have kept trying.

@@ -56,11 +56,16 @@ interface Answer {
 
 const SUCCESS: Answer = { exitCode: OCF_EXIT.success, exitReason: '' };
 
-/** Returns the unit name for the agent `systemd:UNIT` or `service:NAME`. */
+/** Returns the unit name for the agent `systemd:UNIT`, `service:NAME` or `lsb:SCRIPT`. */
 export function unitOf(agent: string): string {
   const name = parseAgentName(agent);
-  return 'type' in name ? systemdUnit(name.type) : agent;
+  if (!('type' in name)) return agent;
+  return name.class === 'lsb' ? `${name.type.replace(/\.sh$/, '')}.service` : systemdUnit(name.type);
 }
+
+/** True for the recurring monitor of an active resource. */
+export const expectsRunning = ({ intervalMs, expectedExitCodes }: OperationRequest): boolean =>
+  intervalMs > 0 && !expectedExitCodes?.includes(OCF_EXIT.notRunning);
 
 export class SystemdClass implements ResourceAgentClass {
   readonly #records: OperationRecords;
@@ -168,7 +173,7 @@ export class SystemdClass implements ResourceAgentClass {
   async #monitor(request: OperationRequest, units: SystemdUnits): Promise<Answer> {
     const unit = unitOf(request.agent);
     const isProbe = request.intervalMs === 0;
-    const shouldRun = !isProbe && !request.expectedExitCodes?.includes(OCF_EXIT.notRunning);
+    const shouldRun = expectsRunning(request);
     const { state, isPackageStop } = await units.afterOutsideWork(unit, shouldRun, this.#surroundings.clock);
     await this.#adopt(request, state);
     const exitCode = monitorExitCode(state);
