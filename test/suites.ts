@@ -24,6 +24,7 @@ const SLOW: readonly string[] = [
   // Slow tests that compare Nyx with the OCF agent scripts and with Pacemaker.
   'packages/agents/test/builtin-parity.test.ts',
   'packages/import/test/conformance.test.ts',
+  'packages/import/test/operations.test.ts',
   // Slow because it first builds an installation.
   'packages/crm/test/query-worker/installed-worker.test.ts',
   // Every routine procedure runs in dozens of simulated clusters.

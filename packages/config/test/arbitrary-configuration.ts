@@ -175,6 +175,7 @@ const primitive = (id: string, kind: Kind): fc.Arbitrary<PrimitiveConfiguration>
       notify: kind === 'single' ? fc.constant(NO_SETTINGS) : timeoutAlone,
       migrateTo: timeoutAlone,
       migrateFrom: timeoutAlone,
+      probeTimeoutMs: fc.option(between(100, DAY)),
       monitors: fc.option(monitors(kind)),
     }),
     meta: someMeta,

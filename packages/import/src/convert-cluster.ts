@@ -6,11 +6,12 @@
 import type { ClusterConfiguration, NodeConfiguration } from '@nyx/config';
 import { DEFAULT_KEY_FILE, DEFAULTS, LIMITS, mayMigrate, PORTS, placedPrimitives } from '@nyx/config';
 import { hasSecret, nodeId, nodeName } from '@nyx/foundation';
-import { type ClusterModel, type ResourceModel, readCib, withPresentSettings, type XmlElement } from '@nyx/scheduler';
+import { type ClusterModel, readCib, withPresentSettings, type XmlElement } from '@nyx/scheduler';
 import { convertAlerts } from './convert-alerts.ts';
 import { convertConstraints } from './convert-constraints.ts';
 import { convertCorosync, listedNode, type MembershipSettings } from './convert-corosync.ts';
 import { convertFencing, withoutFenceDevices } from './convert-fencing.ts';
+import { generalTimeoutMs } from './convert-operations.ts';
 import { convertMeta, convertResource, convertWhen, flagOf, type ResourceConversion } from './convert-resources.ts';
 import { type CorosyncConf, valueAt } from './corosync-conf.ts';
 import { type DrbdBan, holderOf, isDrbdBan, judgeDrbdBan } from './drbd-bans.ts';
@@ -66,15 +67,15 @@ export function convertCluster(
   const secrets = new Map<string, string>();
   const members = model.nodes.filter(({ kind }) => kind !== 'ping');
   const corosync = withNodeAddresses(withoutLoopbackLinks(conf, decisions), members, addresses, decisions);
-  const conversion = { ...namesIn(model, members, decisions), decisions, parameter: secretsInto(secrets) };
+  const conversion = { ...namesIn(model, members, decisions), model, decisions, parameter: secretsInto(secrets) };
   const nodes = members.map((node, index) => convertNode(node, index, conversion.nodeNameOf, corosync));
   const membership = convertCorosync({ corosync, members, options: model.options, written, beside, decisions });
-  const configuration = withoutConstraints(conversion, model, membership, {
+  const configuration = withoutConstraints(conversion, membership, {
     cluster: clusterName(valueAt(corosync, 'totem.cluster_name') ?? model.clusterName),
     nodes,
-    fencing: convertFencing({ ...conversion, model, members }),
+    fencing: convertFencing({ ...conversion, members }),
   });
-  const subjects = subjectsOf(model.resources, configuration, conversion.nameOf);
+  const subjects = subjectsOf(model, configuration, conversion.nameOf);
   const constraints = convertConstraints(
     {
       subject: (id) => subjects.get(id) ?? null,
@@ -150,10 +151,10 @@ const secretsInto =
 
 function withoutConstraints(
   conversion: ResourceConversion,
-  model: ClusterModel,
   { fencingGracePeriodMs, ...membership }: MembershipSettings,
   converted: Pick<ClusterConfiguration, 'cluster' | 'nodes' | 'fencing'>,
 ): ClusterConfiguration {
+  const { model } = conversion;
   const { options } = model;
   return {
     ...converted,
@@ -170,7 +171,7 @@ function withoutConstraints(
       ...convertMeta(model.resourceDefaults ?? {}),
       ...convertWhen(conversion, 'rsc_defaults', model.conditionalDefaults),
       ...(options.stopAllResources ? { targetRole: 'Stopped' } : {}),
-      operationTimeoutMs: model.operationDefaults?.timeoutMs || options.defaultOperationTimeoutMs,
+      operationTimeoutMs: generalTimeoutMs(model),
       fencingGracePeriodMs,
       startFailureIsFatal: options.startFailureIsFatal,
       withoutQuorum: options.noQuorumPolicy === 'fence' ? 'stop' : options.noQuorumPolicy,
@@ -247,7 +248,7 @@ type Subject = { readonly name: string; readonly hasRoles: boolean };
 
 /** Maps each Pacemaker resource ID, as used in constraints, to the imported resource. */
 function subjectsOf(
-  resources: readonly ResourceModel[],
+  { resources, resourceDefaults }: ClusterModel,
   configuration: ClusterConfiguration,
   nameOf: (id: string) => string,
 ): ReadonlyMap<string, Subject> {
@@ -259,7 +260,8 @@ function subjectsOf(
   );
   return new Map(
     resources.flatMap((resource) => {
-      const hasRoles = resource.kind === 'clone' && flagOf(resource.meta.promotable, false);
+      const hasRoles =
+        resource.kind === 'clone' && flagOf(resource.meta.promotable ?? resourceDefaults?.promotable, false);
       return idsWithin(resource).flatMap((id) => {
         const name = nameOf(id);
         return converted.has(name) ? [[id, { name, hasRoles }] as const] : [];

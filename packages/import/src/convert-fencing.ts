@@ -20,7 +20,6 @@ import { withFenceAgent } from './linux-ha-plugins.ts';
 type Node = ClusterModel['nodes'][number];
 
 interface FencingConversion extends ResourceConversion {
-  readonly model: ClusterModel;
   /** The nodes that can be fenced. */
   readonly members: readonly Node[];
 }

@@ -4,24 +4,20 @@ import {
   type CloneConfiguration,
   type ConfiguredParameters,
   drbdHandlerRemedy,
-  type MonitorSettings,
-  type OperationOptions,
-  type OperationSettings,
   PACEMAKER_DRBD_HANDLERS,
   type PrimitiveConfiguration,
   type ResourceConfiguration,
   type ResourceMeta,
-  type ResourceOperations,
   type WrittenMeta,
 } from '@nyx/config';
-import { hasSecret, resourceId } from '@nyx/foundation';
+import { resourceId } from '@nyx/foundation';
 import {
   type CloneModel,
+  type ClusterModel,
   type ConditionalMeta,
   conditionText,
   INFINITY,
   type MetaAttributes,
-  type OperationModel,
   type PrimitiveModel,
   parseIntervalMs,
   parseScore,
@@ -29,10 +25,12 @@ import {
   type ResourceModel,
 } from '@nyx/scheduler';
 import { nodeIn, writable } from './convert-constraints.ts';
-import { blocking, changed, type Decisions } from './findings.ts';
+import { bounded, convertOperations, DAY, type Instances } from './convert-operations.ts';
+import { blocking, changed, type Decisions, type Judgement } from './findings.ts';
 import { unsupportedCallOf } from './unsupported-agents.ts';
 
 export interface ResourceConversion {
+  readonly model: ClusterModel;
   readonly nameOf: (id: string) => string;
   readonly nodeNameOf: (name: string) => string;
   readonly decisions: Decisions;
@@ -45,9 +43,6 @@ const DRBD_HANDLERS = changed(
 );
 
 const SECOND = 1000;
-const DAY = 86_400_000;
-const TIMEOUT_MIN_MS = 100;
-const bounded = (value: number, minimum: number, maximum = DAY): number => Math.min(maximum, Math.max(minimum, value));
 
 export function flagOf(text: string | undefined, fallback: boolean): boolean {
   const word = text?.trim().toLowerCase() ?? '';
@@ -68,7 +63,8 @@ export function convertResource(conversion: ResourceConversion, model: ResourceM
 }
 
 function convertClone(conversion: ResourceConversion, model: CloneModel): CloneConfiguration | null {
-  const { meta, child } = model;
+  const { child } = model;
+  const meta = { ...conversion.model.resourceDefaults, ...model.meta };
   const isPromotable = flagOf(meta.promotable, false);
   const copied =
     child.kind === 'group'
@@ -77,9 +73,12 @@ function convertClone(conversion: ResourceConversion, model: CloneModel): CloneC
   if (!copied) return null;
   const count = (name: string, fallback: number, minimum: number): number => {
     const value = Number.parseInt(meta[name] ?? '', 10);
+    if (value === 0 && minimum > 0) conversion.decisions.set(model.id, withoutInstances(name));
     return Number.isNaN(value) ? fallback : bounded(value, minimum, 1000);
   };
-  const unique = flagOf(meta['globally-unique'], false);
+  // Only an OCF agent can tell its instances apart, so Pacemaker makes any other clone anonymous.
+  const isOcf = (child.kind === 'group' ? child.members : [child]).every(({ agent }) => agent.class === 'ocf');
+  const unique = isOcf && flagOf(meta['globally-unique'], false);
   const perNode = unique ? count('clone-node-max', 1, 1) : 1;
   const instances = meta['clone-max'] === undefined ? null : count('clone-max', 1, 1);
   const most = instances ?? 1000;
@@ -101,13 +100,15 @@ function convertClone(conversion: ResourceConversion, model: CloneModel): CloneC
         }
       : null,
     // The meta attributes of the wrapped resource take precedence over those of the clone.
-    meta: { ...convertMeta(meta), ...convertWhen(conversion, model.id, model.conditionalMeta), ...copied.meta },
+    meta: { ...convertMeta(model.meta), ...convertWhen(conversion, model.id, model.conditionalMeta), ...copied.meta },
   };
 }
 
-interface Instances {
-  readonly isPromotable: boolean;
-}
+/** Any count that Nyx accepts would start or promote an instance that Pacemaker holds back. */
+const withoutInstances = (option: string): Judgement =>
+  blocking(
+    `Nyx does not support ${option}=0. Set target-role=${option.startsWith('promoted') ? 'Unpromoted' : 'Stopped'} on the clone, and then remove that option`,
+  );
 
 function convertGroup(
   conversion: ResourceConversion,
@@ -173,7 +174,7 @@ function convertPrimitive(
     utilization: Object.fromEntries(
       Object.entries(model.utilization ?? {}).map(([name, value]) => [name, Math.max(0, value)]),
     ),
-    operations: convertOperations(conversion.decisions, model.operations, clone),
+    operations: convertOperations(conversion, model, clone),
     meta: {
       ...(clone === null ? withoutRoles(convertMeta(meta)) : convertMeta(meta)),
       ...convertWhen(conversion, model.id, model.conditionalMeta),
@@ -205,114 +206,6 @@ function obstacleOf(model: PrimitiveModel): string | null {
     return 'Nyx does not support guest nodes yet. Install Nyx in the guest and add it as a node';
   if (meta.container !== undefined) return 'Nyx does not support the `container` meta attribute yet';
   return unsupportedCallOf(withoutAgentPath(agent)) ?? corosyncDependency(model);
-}
-
-const ONE_INTERVAL =
-  'the monitor is omitted because Pacemaker does not run monitors that share an interval. Use different intervals to enable them';
-
-function convertOperations(
-  decisions: Decisions,
-  operations: readonly OperationModel[],
-  clone: Instances | null,
-): ResourceOperations {
-  const single = (name: string): OperationSettings => {
-    const found = operations.find((each) => each.name === name && each.intervalMs === 0 && each.enabled !== false);
-    return { timeoutMs: timeoutOf(found), onFail: onFailOf(found), ...(found && optionsOf(decisions, found)) };
-  };
-  const migration = (name: string): OperationSettings => {
-    const { onFail, ...settings } = single(name);
-    const id = operations.find((each) => each.name === name)?.id ?? '';
-    if (onFail !== null && onFail !== 'restart')
-      decisions.set(id, changed('Nyx always restarts a resource after a failed migration'));
-    return { ...settings, onFail: null };
-  };
-  const stop = single('stop');
-  const hasRoles = clone?.isPromotable === true;
-  const none: OperationSettings = { timeoutMs: null, onFail: null };
-  const monitors: MonitorSettings[] = [];
-  for (const operation of operations) {
-    const role = monitorRole(operation, hasRoles);
-    const omission = omissionOf(operation);
-    if (omission !== null) decisions.set(operation.id ?? '', changed(omission));
-    if (operation.name !== 'monitor' || operation.intervalMs === 0 || operation.enabled === false || !role) continue;
-    const intervalMs = bounded(operation.intervalMs, TIMEOUT_MIN_MS);
-    const alike = operations.filter((each) => each.name === 'monitor' && each.intervalMs === operation.intervalMs);
-    if (alike.length > 1) {
-      decisions.set(operation.id ?? '', changed(ONE_INTERVAL));
-      continue;
-    }
-    const level = Number.parseInt(operation.parameters?.OCF_CHECK_LEVEL ?? '0', 10);
-    monitors.push({
-      intervalMs,
-      role,
-      timeoutMs: timeoutOf(operation),
-      onFail: onFailOf(operation),
-      checkLevel: Number.isNaN(level) ? 0 : bounded(level, 0, 1000),
-      ...optionsOf(decisions, operation),
-    });
-  }
-  return {
-    start: single('start'),
-    stop: { ...stop, onFail: STOP_FAILURES.find((each) => each === stop.onFail) ?? null },
-    promote: hasRoles ? single('promote') : none,
-    demote: hasRoles ? single('demote') : none,
-    notify: clone ? { ...single('notify'), onFail: null } : none,
-    migrateTo: migration('migrate_to'),
-    migrateFrom: migration('migrate_from'),
-    monitors,
-  };
-}
-
-function omissionOf({ name, intervalMs, enabled, parameters, startDelayMs }: OperationModel): string | null {
-  if (enabled === false) return 'the operation is disabled, so it is left out';
-  if (name !== 'monitor')
-    return intervalMs > 0 ? 'the operation is left out, because only monitors recur in Nyx' : null;
-  return intervalMs === 0 && (parameters || startDelayMs)
-    ? "a monitor without an interval is a probe, which Nyx runs at once and with the resource's parameters"
-    : null;
-}
-
-function optionsOf(decisions: Decisions, operation: OperationModel): Pick<OperationSettings, 'options'> {
-  const { id = '', name, intervalMs, startDelayMs = 0, intervalOriginMs } = operation;
-  const isMonitor = name === 'monitor';
-  const entries = Object.entries(operation.parameters ?? {}).filter(
-    ([key, value]) => !(isMonitor && key === 'OCF_CHECK_LEVEL') && !(key === 'depth' && value === '0'),
-  );
-  if (entries.some(([key, value]) => hasSecret(key, value))) {
-    decisions.set(id, blocking("a parameter of an operation cannot be a secret. Move it to the resource's parameters"));
-    return {};
-  }
-  const mayWait = ['monitor', 'start', 'promote'].includes(name);
-  if (startDelayMs > 0 && !mayWait)
-    decisions.set(id, changed('start-delay is left out, because Nyx delays only start, promote and monitor'));
-  const periodMs = bounded(intervalMs, TIMEOUT_MIN_MS);
-  const options: OperationOptions = {
-    ...(entries.length > 0 && { parameters: Object.fromEntries(entries) }),
-    ...(startDelayMs > 0 && mayWait && { startDelayMs: bounded(startDelayMs, 0) }),
-    ...(isMonitor &&
-      intervalOriginMs !== undefined && { intervalOriginMs: ((intervalOriginMs % periodMs) + periodMs) % periodMs }),
-  };
-  return Object.keys(options).length > 0 ? { options } : {};
-}
-
-const STOP_FAILURES = ['ignore', 'block', 'fence'] as const;
-
-function timeoutOf(operation: OperationModel | undefined): number | null {
-  const { timeoutMs = 0 } = operation ?? {};
-  return timeoutMs === 0 ? null : bounded(timeoutMs, TIMEOUT_MIN_MS);
-}
-
-const onFailOf = ({ onFail }: Partial<OperationModel> = {}): OperationSettings['onFail'] =>
-  onFail === 'restart-container' ? 'restart' : (onFail ?? null);
-
-/**
- * Returns the role that a monitor applies to, or `null` if it never runs. On a promotable clone, a monitor without a
- * role applies to the unpromoted instances.
- */
-function monitorRole({ role = 'Started' }: OperationModel, hasRoles: boolean): MonitorSettings['role'] | null {
-  if (role === 'Stopped') return role;
-  if (!hasRoles) return role === 'Promoted' ? null : 'Started';
-  return role === 'Promoted' ? 'Promoted' : 'Unpromoted';
 }
 
 /** Converts time-dependent meta attributes. `id` is the CIB element that they belong to. */

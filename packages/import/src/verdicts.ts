@@ -66,7 +66,10 @@ const ELEMENTS: Readonly<Record<string, Table>> = {
   nodes: {},
   node: {
     uname: TAKEN,
-    type: TAKEN,
+    type: (value) =>
+      value === 'remote'
+        ? changed('the entry of a remote node is left out, so it does not count toward the default clone-max')
+        : TAKEN,
     description: COMMENT,
     score: (value) =>
       value === '0' ? TAKEN : blocking('Nyx does not support a node score that applies to all resources'),
@@ -87,7 +90,11 @@ const ELEMENTS: Readonly<Record<string, Table>> = {
     name: (value) =>
       ['start', 'stop', 'promote', 'demote', 'monitor', 'notify', 'migrate_to', 'migrate_from'].includes(value)
         ? TAKEN
-        : changed(`Nyx uses the agent's recommended timeout for the operation ${value}`),
+        : changed(
+            value.startsWith('reload')
+              ? 'the operation is left out, because Nyx restarts a resource whose parameters have changed'
+              : `the settings of the operation ${value} are left out`,
+          ),
     interval: TAKEN,
     timeout: TAKEN,
     'on-fail': TAKEN,

@@ -15,7 +15,7 @@ export interface BothPlans {
 }
 
 /** Builds a plausible corosync.conf for the CIB's nodes. */
-const corosyncOf = (model: ClusterModel): CorosyncConf => ({
+export const corosyncOf = (model: ClusterModel): CorosyncConf => ({
   entries: [],
   nodes: model.nodes.map(({ name }, index) => ({
     line: 0,

@@ -1,6 +1,6 @@
 /**
  * Imports the CIBs of the scheduler's conformance cases, if they are available. A CIB that imports completely must
- * produce the same plan as the original.
+ * produce the same plan as the original, and give the agents the same settings.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,7 +9,9 @@ import { describe, expect, it } from 'vitest';
 import { clockMs } from '../../scheduler/tools/comparison-shape.ts';
 import { externalCases } from '../../scheduler/tools/external-cases.ts';
 import { accountFor } from '../src/account.ts';
+import { compareOperations } from './both-operations.ts';
 import { planBoth, plannedActions } from './both-plans.ts';
+import { hasCrmSimulate } from './pacemaker-operations.ts';
 
 const CASES = externalCases('scheduler-conformance/cases') ?? '';
 /**
@@ -17,6 +19,8 @@ const CASES = externalCases('scheduler-conformance/cases') ?? '';
  * OCFS2 resources do not count, because they block the import.
  */
 const PLANNED_ALIKE_AT_LEAST = 509;
+/** Keeps the comparison from passing because `crm_simulate` refuses its inputs. */
+const OPERATIONS_AT_LEAST = 8000;
 
 const sizeOf = ({ attributes, children }: XmlElement): number =>
   1 + Object.keys(attributes).length + children.reduce((sum, child) => sum + sizeOf(child), 0);
@@ -40,4 +44,27 @@ describe.skipIf(!CASES)('the CIBs of the conformance cases', () => {
     console.log(`Of ${outcomes.length} documents of Pacemaker, by what their imports plan: ${JSON.stringify(counts)}`);
     expect(counts.alike).toBeGreaterThanOrEqual(PLANNED_ALIKE_AT_LEAST);
   }, 120_000);
+
+  it.skipIf(!hasCrmSimulate)(
+    'have the same operations after import, or their difference is named',
+    () => {
+      const results = readdirSync(CASES).flatMap((name) => {
+        const { now } = JSON.parse(readFileSync(join(CASES, name, 'expected.json'), 'utf8'));
+        const result = compareOperations(readFileSync(join(CASES, name, 'cib.xml'), 'utf8'), clockMs(now.value));
+        return result?.compared.length ? { name, ...result } : [];
+      });
+      const { length } = results.flatMap(({ compared }) => compared);
+      const kinds = Map.groupBy(
+        results.flatMap(({ differences }) => differences),
+        ({ kind }) => kind,
+      );
+      const counts = [...kinds].map(([kind, all]) => `${kind} (${all.length})`).join(', ');
+      console.log(`Compared ${length} operations of ${results.length} CIBs. Differences: ${counts}`);
+      expect(
+        results.flatMap(({ name, unnamed }) => unnamed.map(({ kind, details }) => `${name}: ${kind}: ${details}`)),
+      ).toEqual([]);
+      expect(length).toBeGreaterThanOrEqual(OPERATIONS_AT_LEAST);
+    },
+    1_800_000,
+  );
 });

@@ -11,6 +11,8 @@ export interface OldCluster {
   readonly options?: Pairs;
   readonly resources?: string;
   readonly constraints?: string;
+  /** The elements `rsc_defaults` and `op_defaults`. */
+  readonly defaults?: string;
   /** The fencing levels, each with its target and devices. */
   readonly levels?: readonly (readonly [target: string, devices: string])[];
   /** Extra lines for the corosync.conf sections of these names, and for the end of the file. */
@@ -53,7 +55,7 @@ export function filesOf(cluster: OldCluster): { readonly cib: string; readonly c
   return {
     cib: `<cib><configuration><crm_config>${pairs('cluster_property_set', 'options', options)}</crm_config>
       <nodes>${names.map((name, index) => `<node id="${index + 1}" uname="${name}"/>`).join('')}</nodes>
-      <resources>${resources}</resources><constraints>${constraints}</constraints>
+      <resources>${resources}</resources><constraints>${constraints}</constraints>${cluster.defaults ?? ''}
       ${topology.length > 0 ? `<fencing-topology>${topology.join('')}</fencing-topology>` : ''}
       </configuration><status/></cib>`,
     corosync: `totem {\nversion: 2\n${totem}\n}\nnodelist {\n${nodes.join('\n')}\n${nodelist}\n}

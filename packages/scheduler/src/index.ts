@@ -37,6 +37,7 @@ export { inject } from './simulate/inject.ts';
 export type { InjectedNodeState, Injection } from './simulate/injection.ts';
 export { withMaskedDigests } from './simulate/mask-digests.ts';
 export { type Round, type Settled, settle } from './simulate/settle.ts';
+export { defaultOnFail } from './state/operations.ts';
 export { withPresentSettings } from './state/present-settings.ts';
 export type * from './status/cluster-status.ts';
 export { describeStatus } from './status/describe-status.ts';

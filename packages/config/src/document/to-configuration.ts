@@ -211,6 +211,7 @@ function operations(value: OperationsValue): ResourceOperations {
     notify: operation(value.notify ?? {}),
     migrateTo: operation(value['migrate-to'] ?? {}),
     migrateFrom: operation(value['migrate-from'] ?? {}),
+    probeTimeoutMs: orNull(value.probe?.timeout),
     monitors:
       monitors?.map(
         (written): MonitorSettings => ({

@@ -217,7 +217,7 @@ const primitiveEntry = (primitive: PrimitiveConfiguration): DocumentMapping =>
   });
 
 function operationEntries({ monitors, ...single }: PrimitiveConfiguration['operations']): DocumentMapping {
-  const { start, stop, promote, demote, notify, migrateTo, migrateFrom } = single;
+  const { start, stop, promote, demote, notify, migrateTo, migrateFrom, probeTimeoutMs } = single;
   const [only, ...more] = monitors ?? [];
   return entries<keyof OperationsValue>({
     start: filled(operationEntry(start)),
@@ -227,6 +227,7 @@ function operationEntries({ monitors, ...single }: PrimitiveConfiguration['opera
     notify: filled(operationEntry(notify)),
     'migrate-to': filled(operationEntry(migrateTo)),
     'migrate-from': filled(operationEntry(migrateFrom)),
+    probe: probeTimeoutMs === null ? null : { timeout: duration(probeTimeoutMs) },
     monitor: monitors && (only && more.length === 0 ? monitorEntry(only) : monitors.map(monitorEntry)),
   });
 }

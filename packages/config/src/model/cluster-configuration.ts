@@ -152,6 +152,8 @@ export interface ResourceOperations {
   /** The two steps of a live migration: `migrate_to` on the source, then `migrate_from` on the target. */
   readonly migrateTo: OperationSettings;
   readonly migrateFrom: OperationSettings;
+  /** `null` selects the longest timeout of the monitors. */
+  readonly probeTimeoutMs: number | null;
   /** `null` selects the monitors that the agent recommends. An empty list disables monitoring. */
   readonly monitors: readonly MonitorSettings[] | null;
 }

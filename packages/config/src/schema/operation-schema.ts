@@ -69,6 +69,16 @@ export const Operations = Mapping({
   notify: Type.Optional(Mapping(common, { description: 'The clone notification operation.' })),
   'migrate-to': Type.Optional(Mapping(common, { description: 'The live migration step on the source node.' })),
   'migrate-from': Type.Optional(Mapping(common, { description: 'The live migration step on the target node.' })),
+  probe: Type.Optional(
+    Mapping(
+      {
+        timeout: Type.Optional(
+          Duration("The probe's timeout. Default: the longest timeout of the monitors.", 100, DAY),
+        ),
+      },
+      { description: 'The one-time check of whether the resource runs on a node.' },
+    ),
+  ),
   monitor: Type.Optional(
     Type.Union([
       Type.Array(Monitor, {

@@ -51,7 +51,8 @@ export function readOperations(
   const replaced = new Set(own.map(key));
   const all = [...own, ...written(template).filter((op) => !replaced.has(key(op)))];
   const configured = all.map((op) => readOperation(context, op, agent));
-  return [...configured, ...impliedOperations(context, agent, configured)];
+  const hasMonitorTimeouts = all.every(({ attributes }) => attributes.name !== 'monitor' || 'timeout' in attributes);
+  return [...configured, ...impliedOperations(context, agent, configured, hasMonitorTimeouts)];
 }
 
 /**
@@ -67,24 +68,27 @@ function mergeDefaults(into: Record<string, string>, defaults: readonly Attribut
   );
 }
 
-const ONE_OFF = ['monitor', 'start', 'stop', 'promote', 'demote', 'migrate_to', 'migrate_from'];
+const ONE_OFF = ['monitor', 'start', 'stop', 'promote', 'demote', 'notify', 'migrate_to', 'migrate_from'];
 
 /** Returns entries for the unconfigured operations that have agent-specific or operation-specific defaults. */
 function impliedOperations(
   { document: { clock }, operationDefaults }: ResourceContext,
   agent: ResourceAgent,
   configured: readonly OperationModel[],
+  hasMonitorTimeouts: boolean,
 ): readonly OperationModel[] {
   if (operationDefaults.every(({ condition }) => condition === null)) return [];
   const general: Record<string, string> = {};
   mergeBlocks(general, operationDefaults, clock);
   return ONE_OFF.flatMap((name) => {
-    // A probe without its own settings uses those of a recurring monitor.
-    if (configured.some((each) => each.name === name && (each.intervalMs === 0 || name === 'monitor'))) return [];
+    if (configured.some((each) => each.name === name && each.intervalMs === 0)) return [];
+    // A probe takes the timeout that is written on a recurring monitor, but not the defaults for that monitor's interval.
+    const followsMonitor = name === 'monitor' && configured.some((each) => each.name === name);
+    if (followsMonitor && hasMonitorTimeouts) return [];
     const settings: Record<string, string> = {};
     mergeDefaults(settings, operationDefaults, { ...clock, agent, operation: { name, intervalMs: 0 } });
     const isGeneral = Object.entries(settings).every(([key, value]) => general[key] === value);
-    return isGeneral ? [] : [{ name, intervalMs: 0, ...readSettings(settings) }];
+    return isGeneral && !followsMonitor ? [] : [{ name, intervalMs: 0, ...readSettings(settings) }];
   });
 }
 

@@ -2,7 +2,7 @@
  * Resolves the effective settings of a resource's operation: interval, timeout, role and failure handling (`on-fail`).
  */
 import { isOnFail, ON_FAIL_POLICIES, type OnFail } from '../model/on-fail.ts';
-import type { OperationModel } from '../model/resource.ts';
+import type { OperationModel, ResourceAgent } from '../model/resource.ts';
 import { holds } from '../rules/evaluate.ts';
 import { type Cluster, type Resource, ROLE, type RoleRank } from './cluster.ts';
 import { rankOf } from './meta.ts';
@@ -67,10 +67,15 @@ export function settingsOf(resource: Resource, name: string, intervalMs: number)
   return shortest;
 }
 
-function defaultOnFail(cluster: Cluster, resource: Resource, name: string, intervalMs: number): OnFail | undefined {
-  const { conditionalOnFail, operationDefaults, nowMs, timeZone } = cluster.model;
+/** Returns the `on-fail` that the operation defaults give an operation of the agent. */
+export function defaultOnFail(
+  model: Cluster['model'],
+  agent: ResourceAgent | undefined,
+  name: string,
+  intervalMs: number,
+): OnFail | undefined {
+  const { conditionalOnFail, operationDefaults, nowMs, timeZone } = model;
   if (!conditionalOnFail) return operationDefaults?.onFail;
-  const agent = resource.model?.agent;
   const context = { nowMs, timeZone, ...(agent ? { agent } : {}), operation: { name, intervalMs } };
   return conditionalOnFail.find(({ condition }) => condition === null || holds(condition, context))?.onFail;
 }
@@ -78,7 +83,7 @@ function defaultOnFail(cluster: Cluster, resource: Resource, name: string, inter
 function configuredOnFail(cluster: Cluster, resource: Resource, name: string, intervalMs: number): OnFail | undefined {
   // The `on-fail` setting still applies to a recorded failure after the operation has been disabled.
   const operation = resource.model?.operations.find((each) => each.name === name && each.intervalMs === intervalMs);
-  let onFail = operation?.onFail ?? defaultOnFail(cluster, resource, name, intervalMs);
+  let onFail = operation?.onFail ?? defaultOnFail(cluster.model, resource.model?.agent, name, intervalMs);
   if (name === 'stop' && (onFail === 'standby' || onFail === 'demote' || onFail === 'stop')) onFail = undefined;
   if (name === 'demote' && operation?.onFail === undefined) {
     const monitor = resource.model?.operations.find(

@@ -80,7 +80,7 @@ function resolveOperations(
   const monitorTimeoutMs = timeoutOf('monitor');
   // A probe runs the same agent action as a monitor, so it gets the longest timeout of the configured monitors.
   const written = (configured ?? []).map(({ timeoutMs }) => timeoutMs ?? monitorTimeoutMs);
-  const probeTimeoutMs = written.length > 0 ? Math.max(...written) : monitorTimeoutMs;
+  const probeTimeoutMs = singles.probeTimeoutMs ?? (written.length > 0 ? Math.max(...written) : monitorTimeoutMs);
   const probe: OperationModel = { name: 'monitor', intervalMs: 0, timeoutMs: probeTimeoutMs };
   const hasRoles = clone !== null && clone.promotion !== null;
   const wanted = configured ?? recommendedMonitors(configuration, advertised, hasRoles);

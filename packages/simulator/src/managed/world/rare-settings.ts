@@ -198,7 +198,7 @@ export const RARE_SETTINGS: readonly (readonly RareSetting[])[] = [
   ],
   ['Started', 'Promoted', 'Unpromoted'].map((role) => ({ 'its other monitors': `{ interval: 7s, role: ${role} }` })),
   [{ 'its operations': 'promote: { on-fail: demote }, demote: { timeout: 10s }, notify: { timeout: 5s }' }],
-  [{ 'their operations': 'migrate-to: { timeout: 10s }, migrate-from: { timeout: 5s }' }],
+  [{ 'their operations': 'migrate-to: { timeout: 10s }, migrate-from: { timeout: 5s }, probe: { timeout: 20s }' }],
   [{ defaults: 'operation-timeout: 5s' }],
   [{ options: 'fencing-grace-period: 0s' }, { options: 'fencing-grace-period: 5s' }],
   [true, false].map((waitForAll) => ({
