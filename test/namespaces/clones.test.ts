@@ -37,7 +37,10 @@ describe.skipIf(!canRunSoftware)('clones with unmodified agents on three nodes',
   const cluster = useCluster({ nodes: 3, configuration }, (session) =>
     session.untilStatus('all nodes online', DEADLINE_MS, ({ nodes }) => nodes.every(({ state }) => state === 'online')),
   );
-  const [withPing = '', withInterface = ''] = recipe('apache').documents;
+  // The lab's nodes have no systemd.
+  const [withPing = '', withInterface = ''] = recipe('apache').documents.map((each) =>
+    each.replace('systemd:apache2', 'ocf:heartbeat:apache'),
+  );
 
   it('a call that Nyx refuses is in the log and in the failure, although the agent discards the message', async () => {
     const session = cluster();
