@@ -171,6 +171,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the migration guide', { timeo
       expect(stdout).toMatch(/nyxctl\s+adopt/);
       expect(stdout).not.toMatch(/is-managed|disable --now/);
     }
+    expect(await second.must(pages.take('nyxctl import --details'))).toContain('\nChanged\n');
     await second.must(
       `cd /tmp && ${pages.take('nyxctl import --beside')} && cmp nyx-import/nyx.yaml /etc/nyx/nyx.yaml`,
     );

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { compareFailures, importCluster } from '@nyx/import';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { crmSimulate, type SimulatorOptions } from '../src/crm-simulate.ts';
-import { importLines } from '../src/screens/import-lines.ts';
+import { shortImportLines } from '../src/screens/import-lines.ts';
 import { plainStyles } from '../src/terminal.ts';
 import { type NyxctlBed, nyxctlBed } from './nyxctl-bed.ts';
 
@@ -60,7 +60,7 @@ async function reportOf(scene: Scene): Promise<string> {
   const imported = importCluster({ ...files, beside: false, nowMs: NOW_MS, timeZone });
   const simulate = crmSimulate({ nowMs: NOW_MS, utcOffsetMs: TOKYO_MS, ...options });
   const failures = imported.compared && (await compareFailures(imported.compared, simulate));
-  return importLines(imported, failures, 'new', plainStyles).join('\n');
+  return shortImportLines({ imported, failures, directory: 'new' }, plainStyles).join('\n');
 }
 
 function programThat(script: string): string {
@@ -82,9 +82,7 @@ describe.skipIf(!existsSync('/usr/sbin/crm_simulate'))('with crm_simulate', () =
       },
     ],
   ])('finds the same placement for %s', async (_, scene) => {
-    expect(await reportOf(scene)).toContain(
-      `In 3 simulated cases (all nodes online, or any one or two nodes lost), ${SAME}`,
-    );
+    expect(await reportOf(scene)).toContain(`In 3 simulated cases, ${SAME}`);
   });
 
   it('compares all cases if a node event cuts the output short, as in Pacemaker 3.0.0', async () => {
@@ -124,8 +122,10 @@ it.each<[string, () => Scene]>([
   expect(report).not.toMatch(new RegExp(`${SAME}|geheim`));
 });
 
-it('says first that fencing is disabled', async () => {
-  expect(await reportOf({ program: join(bed.directory, 'missing') })).toMatch(/^.*\n\nRisks\n {2}Fencing is disabled/);
+it('ends with the risk that fencing is disabled', async () => {
+  expect(await reportOf({ program: join(bed.directory, 'missing') })).toMatch(
+    /\nRisks\n {2}Fencing is disabled.*\n.*$/,
+  );
 });
 
 it('gives crm_simulate no password in its arguments, and a private directory that is removed afterward', async () => {

@@ -20,16 +20,18 @@ beforeEach(() => {
 afterEach(() => bed.remove());
 
 it('writes a commented configuration and reports on every input item', async () => {
-  const { code, stdout, stderr } = await runHere('import', CIB, '--corosync', COROSYNC, '--out', out);
+  const { code, stdout, stderr } = await runHere('import', CIB, '--corosync', COROSYNC, '--out', out, '--details');
   expect([code, stderr]).toEqual([1, '']);
+  expect(readFileSync(join(out, 'report.txt'), 'utf8')).toBe(stdout);
   // The comparison of placements depends on whether crm_simulate is installed.
-  const report = stdout.replace(/^(In \d+ simulated|Placement was).*\n( .*\n)*\n/gm, '');
+  const report = stdout.replace(/^(In \d+ simulated|Placement was).*\n( .*\n)*/gm, '');
   await expect(timeless(report, bed)).toMatchFileSnapshot('golden/import.txt');
   await expect(readFileSync(join(out, 'nyx.yaml'), 'utf8')).toMatchFileSnapshot('golden/import.yaml');
 });
 
 it('takes the time zone from --time-zone, and refuses an unknown one', async () => {
-  const importIn = (zone: string) => runHere('import', CIB, '--corosync', COROSYNC, '--time-zone', zone, '--out', out);
+  const importIn = (zone: string) =>
+    runHere('import', CIB, '--corosync', COROSYNC, '--time-zone', zone, '--out', out, '--details');
   expect((await importIn('JST')).stderr).toContain('"JST" is not a known time zone');
   const { stdout } = await importIn('Asia/Tokyo');
   expect(stdout).toContain('Time rules use the time zone Asia/Tokyo.');
@@ -75,7 +77,7 @@ it('with --beside, uses separate ports and manages nothing until management is e
 });
 
 it('asks for corosync.conf if the link addresses are unknown', async () => {
-  const { code, stdout } = await runHere('import', CIB, '--out', out);
+  const { code, stdout } = await runHere('import', CIB, '--out', out, '--details');
   expect(code).toBe(1);
   expect(stdout.indexOf('--corosync FILE')).toBeGreaterThan(0);
   expect(stdout.indexOf('--corosync FILE')).toBeLessThan(stdout.indexOf('nodes.alpha.links[0]'));

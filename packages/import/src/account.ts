@@ -6,7 +6,7 @@ import type { Decisions, Fate, Judgement } from './findings.ts';
 import { judgeAttribute, judgeElement, judgePair, type PairPlace } from './verdicts.ts';
 
 /** A setting that the import changed, or that blocks the import. */
-export interface Finding {
+export interface Finding extends Judgement {
   readonly verdict: Exclude<Fate, 'taken'>;
   readonly file: 'CIB' | 'corosync.conf';
   readonly line: number;
@@ -14,7 +14,6 @@ export interface Finding {
    * The Pacemaker or Corosync setting that the finding is about, such as `option batch-limit=30` or `<bundle> httpd`.
    */
   readonly what: string;
-  readonly reason: string;
 }
 
 export interface Account {

@@ -26,7 +26,7 @@ import {
 } from '@nyx/scheduler';
 import { nodeIn, writable } from './convert-constraints.ts';
 import { bounded, convertOperations, DAY, type Instances } from './convert-operations.ts';
-import { blocking, changed, type Decisions, type Judgement } from './findings.ts';
+import { blocking, changed, type Decisions, type Judgement, toDecide } from './findings.ts';
 import { unsupportedCallOf } from './unsupported-agents.ts';
 
 export interface ResourceConversion {
@@ -121,7 +121,7 @@ function convertGroup(
     if (flagOf(model.meta[name], true)) continue;
     conversion.decisions.set(
       model.id,
-      changed(`Nyx always colocates and orders group members, so "${name}=false" is ignored`),
+      toDecide(`Nyx always colocates and orders group members, so "${name}=false" is ignored`),
     );
   }
   return {
@@ -143,7 +143,7 @@ function convertPrimitive(
     conversion.decisions.set(model.id, blocking(obstacle));
     return null;
   }
-  if (withoutAgentPath(agent) !== agent) conversion.decisions.set(model.id, changed(elsewhere(agent)));
+  if (withoutAgentPath(agent) !== agent) conversion.decisions.set(model.id, toDecide(elsewhere(agent)));
   if (withoutAgentPath(agent).type === 'drbd') conversion.decisions.set(model.id, DRBD_HANDLERS);
   const parameters = (values: Readonly<Record<string, string>>): ConfiguredParameters =>
     Object.fromEntries(

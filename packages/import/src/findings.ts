@@ -11,10 +11,13 @@ export interface Judgement {
   readonly verdict: Fate;
   /** The explanation, as a complete clause. Empty if the item is imported unchanged. */
   readonly reason: string;
+  /** Set on a change that the operator must act on or accept. The short report omits the other changes. */
+  readonly needsDecision?: true;
 }
 
 export const TAKEN: Judgement = { verdict: 'taken', reason: '' };
 export const changed = (reason: string): Judgement => ({ verdict: 'changed', reason });
+export const toDecide = (reason: string): Judgement => ({ ...changed(reason), needsDecision: true });
 export const blocking = (reason: string): Judgement => ({ verdict: 'blocking', reason });
 
 /**

@@ -13,10 +13,11 @@ import {
   readConfiguration,
   readNewConfiguration,
   toDocument,
+  unprobedServices,
   writeDocument,
 } from '@nyx/config';
 import { assumedModel, MONITOR_TIMING_PARAMETER } from '@nyx/crm/planning';
-import { type ClusterModel, parseXml, readCib, withSharedNames } from '@nyx/scheduler';
+import { type ClusterModel, isLeftByMove, parseXml, readCib, withSharedNames } from '@nyx/scheduler';
 import { type Account, accountFor } from './account.ts';
 import { asManaging, besidePacemaker } from './beside.ts';
 import type { ComparedClusters } from './compare-failures.ts';
@@ -25,6 +26,7 @@ import { listedNode } from './convert-corosync.ts';
 import { fenceDevicesIn, withoutFenceDevices } from './convert-fencing.ts';
 import { withoutAgentPath } from './convert-resources.ts';
 import { readCorosyncConf } from './corosync-conf.ts';
+import { resourceRisks } from './resource-risks.ts';
 import { type HostFindings, type Risk, risksOf } from './risks.ts';
 import { convertTimeZone, type PacemakerTimeZone } from './time-rules.ts';
 
@@ -57,6 +59,8 @@ export interface ImportedCluster {
   readonly secrets: ReadonlyMap<string, string>;
   readonly account: Account;
   readonly risks: readonly Risk[];
+  /** The services with a floating address. A CIB has no client probes. */
+  readonly unprobed: ReturnType<typeof unprobedServices>;
   /** The primitives that Nyx tries again after failures on every node, which Pacemaker does not. */
   readonly retried: readonly string[];
   /** The time zone of the imported rules, or `null` if none depends on one. */
@@ -109,7 +113,8 @@ export function importCluster(input: ImportInput): ImportedCluster {
     lacksCorosync,
     secrets: converted.secrets,
     account,
-    risks: risksOf(converted.configuration, conf, input.host),
+    risks: [...risksOf(zoned, conf, input.host), ...resourceRisks(model, zoned)],
+    unprobed: unprobedServices(zoned),
     retried: placedPrimitives(zoned).flatMap((each) => (allowsRetry(zoned, each) ? each.primitive.id : [])),
     timeZone,
     compared: imported ? { cib, nodes: model.nodes, imported, nameOf, nodeNameOf } : null,
@@ -219,5 +224,10 @@ function commentsOf({ decisions, configuration, withoutLinks }: ConvertedCluster
   const unwatched = placedPrimitives(configuration).flatMap(({ primitive: { id, operations } }) =>
     operations.monitors?.length === 0 ? [{ path: places.get(id) ?? [], text: UNWATCHED }] : [],
   );
-  return [...unknown, ...said, ...unwatched];
+  const moves = configuration.constraints.flatMap(({ id }, index) =>
+    isLeftByMove(id)
+      ? [{ path: ['constraints', index], text: `A Pacemaker move or ban left this behind, as ${id}.` }]
+      : [],
+  );
+  return [...unknown, ...said, ...unwatched, ...moves];
 }

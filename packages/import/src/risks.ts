@@ -5,7 +5,14 @@ import type { CorosyncConf } from './corosync-conf.ts';
 import { loopbackLinks } from './node-addresses.ts';
 
 export interface Risk {
-  readonly kind: 'unfenced' | 'loopback-link' | 'dead-link' | 'drbd-policy';
+  readonly kind:
+    | 'unfenced'
+    | 'loopback-link'
+    | 'dead-link'
+    | 'drbd-policy'
+    | 'leftover-move'
+    | 'unmonitored-promotion'
+    | 'recipe';
   readonly message: string;
   readonly remedy: string;
 }

@@ -3,7 +3,7 @@
  * record.
  */
 import { readDate, type XmlElement } from '@nyx/scheduler';
-import { changed, type Decisions } from './findings.ts';
+import { type Decisions, toDecide } from './findings.ts';
 
 export interface PacemakerTimeZone {
   /** An IANA name. */
@@ -22,7 +22,7 @@ export function convertTimeZone(
   decisions: Decisions,
 ): PacemakerTimeZone | null {
   const expressions = configuration ? localExpressionsIn(configuration) : [];
-  const assumed = changed(
+  const assumed = toDecide(
     `the CIB does not name the time zone of its rules, so the import assumes ${zone.name}. If the Pacemaker hosts use another zone, repeat the import with --time-zone NAME`,
   );
   if (zone.assumed) for (const { name, attributes } of expressions) decisions.set(attributes.id ?? name, assumed);

@@ -5,7 +5,7 @@
 
 import { NO_ATTRIBUTES } from './convert-alerts.ts';
 import { CONVERTED_META } from './convert-resources.ts';
-import { blocking, changed, type Judgement, TAKEN } from './findings.ts';
+import { blocking, changed, type Judgement, TAKEN, toDecide } from './findings.ts';
 
 type Judge = Judgement | ((value: string) => Judgement);
 type Table = Readonly<Record<string, Judge>>;
@@ -44,7 +44,7 @@ const META_AS_PARAMETER = changed(
 );
 
 const startsWithoutFencing = (value: string): Judgement =>
-  changed(
+  toDecide(
     `a resource with requires=${value} starts before a lost node is fenced, so it can run twice. In a cluster that fences, Nyx refuses this value on a writable local Filesystem or a promotable resource, and with two-node, requires=quorum still waits for fencing`,
   );
 

@@ -1,11 +1,14 @@
 /** Tests that an imported cluster is no less safe than the original, and that its risks are named. */
+import { assumedModel } from '@nyx/crm/planning';
+import { settle, whyNot } from '@nyx/scheduler';
 import { describe, expect, it } from 'vitest';
 import { drbdBansIn, type ImportInput, importCluster } from '../src/index.ts';
 import { filesOf, imported, NOW_MS, type OldCluster, pairs, primitive } from './old-cluster.ts';
 
 const UNFENCED = { 'stonith-enabled': 'false' };
+const PROMOTED_MONITOR = '<operations><op id="m" name="monitor" interval="9s" role="Master"/></operations>';
 const DRBD = `<clone id="ms_disk">${pairs('meta_attributes', 'ms', { promotable: 'true', notify: 'true' })}
-  ${primitive('disk', 'ocf:linbit:drbd', { drbd_resource: 'r0' })}</clone>`;
+  ${primitive('disk', 'ocf:linbit:drbd', { drbd_resource: 'r0' }, PROMOTED_MONITOR)}</clone>`;
 
 const importedWith = (cluster: OldCluster, input: Partial<ImportInput>) =>
   importCluster({ ...filesOf(cluster), beside: false, nowMs: NOW_MS, ...input });
@@ -64,4 +67,39 @@ it.each([
   const result = importedWith({}, { corosync: filesOf({}).corosync.replaceAll(/10\.0\.0\.(\d)/g, addresses) });
   expect(result).toMatchObject({ isComplete, risks: [{ kind: 'loopback-link' }] });
   expect(result.document).not.toContain('127.0.0');
+});
+
+it('a constraint that a move left behind is named, and `why` suggests its removal instead of another move', () => {
+  const { risks, document, configuration } = imported({
+    options: UNFENCED,
+    resources: primitive('web', 'lsb:web'),
+    constraints: '<rsc_location id="cli-prefer-web" rsc="web" role="Started" node="beta" score="INFINITY"/>',
+  });
+  expect(risks.at(-1)?.remedy).toContain('pcs constraint remove cli-prefer-web');
+  expect(document).toMatch(/# .*cli-prefer-web.*\n.*locate: web/);
+  const { model } = settle(assumedModel(configuration, NOW_MS));
+  expect(whyNot(model, 'web', 'alpha').suggestion).toMatchObject({
+    command: null,
+    assumption: expect.stringContaining('remove constraint'),
+  });
+});
+
+it('a monitor without a role leaves the promoted role unmonitored', () => {
+  expect(imported({ resources: DRBD.replace('role="Master"', '') }).risks.at(-1)?.kind).toBe('unmonitored-promotion');
+});
+
+it.each<[string, Record<string, string>, Record<string, string>]>([
+  ['nfsserver', { nfs_shared_infodir: '/srv/nfs' }, {}],
+  ['redis', {}, { wait_last_known_master: 'true' }],
+  ['mariadb', {}, { binary: '/a', client_binary: '/b' }],
+  ['docker', { run_opts: '--restart always' }, { run_opts: '--restart=no' }],
+  ['docker', { run_opts: '-v /srv:/data' }, { run_opts: '--mount type=bind,source=/srv,target=/data' }],
+  ['docker', { image: 'registry:5000/app' }, { image: 'registry:5000/app:1.0' }],
+  ['symlink', { link: '/etc/cron.d/jobs' }, { link: '/run/jobs' }],
+])('a recipe warns of %s with %j, but not with %j', (type, risky, safe) => {
+  const kindsWith = (parameters: Readonly<Record<string, string>>) => {
+    const resource = primitive('app', `ocf:heartbeat:${type}`, parameters, PROMOTED_MONITOR);
+    return imported({ resources: `<master id="all">${resource}</master>` }).risks.map(({ kind }) => kind);
+  };
+  expect([kindsWith(risky), kindsWith(safe)]).toEqual([['recipe'], []]);
 });

@@ -7,6 +7,7 @@ export type { XmlElement } from './cib/xml-tree.ts';
 export { assume } from './explain/assumption.ts';
 export { type Consequences, consequences, type Planned } from './explain/consequences.ts';
 export { attributesSet } from './explain/diagnosis/attribute-sources.ts';
+export { isLeftByMove } from './explain/diagnosis/locations.ts';
 export { failureWords, noTakeoverWords, placementWords } from './explain/placement-words.ts';
 export type * from './explain/reasons.ts';
 export * from './explain/simulate.ts';

@@ -22,7 +22,7 @@ import { startOwnNode } from '../node-service.ts';
 import { ownConfiguration, ownPorts, refuseMember } from '../own-membership.ts';
 import { readTimeZone } from '../pacemaker-time-zone.ts';
 import { PREFLIGHT_OPTIONS, requireReadyHost } from '../preflight.ts';
-import { importLines } from '../screens/import-lines.ts';
+import { fullImportLines, type ImportReport, shortImportLines } from '../screens/import-lines.ts';
 import { plainStyles, printFolded } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
 import { createInvitation, printInvitation } from './invite.ts';
@@ -77,14 +77,14 @@ async function write(directory: string, { document, secrets }: ImportedCluster, 
   }
 }
 
-async function convert(named: string | undefined, options: GivenOptions, beside: boolean) {
+async function convert(named: string | undefined, options: GivenOptions, beside: boolean, hasConsented = false) {
   const { compareFailures, hostNamesToImport, importCluster } = await import('@nyx/import');
   const { utcOffsetMs } = await import('@nyx/scheduler');
   const zone = await readTimeZone(options.value('time-zone'), named === undefined);
   const source = await readSource(named, options);
   const addresses = await resolveHostNames(hostNamesToImport(source));
   const host = named === undefined ? await readHostFindings() : undefined;
-  const [nowMs, acceptsDataLoss] = [Date.now(), options.has('accept-data-loss')];
+  const [nowMs, acceptsDataLoss] = [Date.now(), hasConsented || options.has('accept-data-loss')];
   const imported = importCluster({ ...source, addresses, host, acceptsDataLoss, beside, nowMs, timeZone: zone });
   const { isComplete, account, risks, retried, validationErrors, timeZone, compared } = imported;
   const simulate = crmSimulate({ nowMs, utcOffsetMs: utcOffsetMs(nowMs, zone.name) });
@@ -97,12 +97,28 @@ async function convert(named: string | undefined, options: GivenOptions, beside:
   };
 }
 
+function printReport({ terminal }: CommandContext, report: ImportReport, options: GivenOptions): void {
+  printFolded(terminal, (options.has('details') ? fullImportLines : shortImportLines)(report, terminal.styles));
+}
+
+/** Reports on the running cluster, and changes nothing. */
+async function showDetails(context: CommandContext, options: GivenOptions): Promise<ExitCode> {
+  const { imported, failures, result } = await convert(
+    undefined,
+    options,
+    true,
+    ownConfiguration()?.defaults.acceptsDataLoss,
+  );
+  context.result(result);
+  printReport(context, { imported, failures, directory: null }, options);
+  return imported.isComplete ? EXIT.done : EXIT.failed;
+}
+
 async function importToFiles(
   context: CommandContext,
   named: string | undefined,
   options: GivenOptions,
 ): Promise<ExitCode> {
-  const { terminal } = context;
   const directory = options.value('out') ?? DIRECTORY;
   if (existsSync(join(directory, 'nyx.yaml'))) {
     throw new NyxError(
@@ -111,9 +127,10 @@ async function importToFiles(
     );
   }
   const { imported, failures, result } = await convert(named, options, options.has('beside'));
-  await write(directory, imported, `${importLines(imported, failures, directory, plainStyles).join('\n')}\n`);
+  const report = { imported, failures, directory };
+  await write(directory, imported, `${fullImportLines(report, plainStyles).join('\n')}\n`);
   context.result(result);
-  printFolded(terminal, importLines(imported, failures, directory, terminal.styles));
+  printReport(context, report, options);
   return imported.isComplete ? EXIT.done : EXIT.failed;
 }
 
@@ -122,7 +139,7 @@ async function installObserver(context: CommandContext, options: GivenOptions) {
   const { terminal } = context;
   await refuseMember(context);
   const { imported, failures, result } = await convert(undefined, options, true);
-  printFolded(terminal, importLines(imported, failures, null, terminal.styles));
+  printReport(context, { imported, failures, directory: null }, options);
   if (!imported.isComplete) return result;
   const key = existsSync(KEY_FILE) ? [] : [{ path: KEY_FILE, text: formatKeyFile([generateKey()]) }];
   const files = [...secretFiles(Object.fromEntries(imported.secrets)), ...key];
@@ -139,6 +156,7 @@ async function installObserver(context: CommandContext, options: GivenOptions) {
 async function startObserving(context: CommandContext, options: GivenOptions): Promise<ExitCode> {
   const { terminal, program } = context;
   if (context.isRemote) throw new UsageError('import must run on the host itself and does not work with --url.');
+  if (options.has('details')) return showDetails(context, options);
   const isResumed = ownConfiguration()?.observing !== undefined;
   if (isResumed) terminal.note(`The cluster is already imported. ${program} adopt imports any later changes.`);
   const result = isResumed ? { complete: true } : await installObserver(context, options);
@@ -175,6 +193,7 @@ export const importCommand: Command = {
     'time-zone': { value: 'NAME', help: "Time zone of the Pacemaker hosts, such as Asia/Tokyo (default: this host's)" },
     out: { value: 'DIRECTORY', help: `Only write nyx.yaml, report.txt and the secrets there (default: ${DIRECTORY})` },
     beside: { help: 'Only write the files, for a Nyx that observes Pacemaker until nyxctl adopt' },
+    details: { help: 'Print the full report, and do not start Nyx' },
     ...PREFLIGHT_OPTIONS,
   },
   details: [

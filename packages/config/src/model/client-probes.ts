@@ -1,5 +1,7 @@
-/** What a client probe expects of its service. */
-import type { ServiceAddress } from './cluster-configuration.ts';
+/** What a client probe expects of its service, and which services lack one. */
+import type { ClusterConfiguration, ServiceAddress } from './cluster-configuration.ts';
+import { floatingAddresses } from './floating-addresses.ts';
+import { serviceLayout } from './service-layout.ts';
 
 /** A probe usually has no credentials, so a request for them shows that the service works. */
 const UNAUTHORIZED = 401;
@@ -9,3 +11,20 @@ export const isExpectedStatus = (probe: ServiceAddress, status: number): boolean
 
 export const isSameProbe = (one: ServiceAddress, other: ServiceAddress): boolean =>
   one.service === other.service && one.address === other.address && one.status === other.status;
+
+/**
+ * Returns the services without a client probe that have a floating address, themselves or in a supporting resource.
+ * `host` is that address as it is written in a URL.
+ */
+export function unprobedServices(configuration: ClusterConfiguration) {
+  const { services, members } = serviceLayout(configuration);
+  const probed = new Set(configuration.clients.map(({ service }) => service));
+  const serviceIds = new Set(services.map(({ id }) => id));
+  return services.flatMap(({ id, parts }) => {
+    const own = parts.filter((part) => part === id || !serviceIds.has(part));
+    const resources = own.flatMap((part) => members.get(part) ?? []).map(({ primitive }) => primitive.id);
+    const [first] = floatingAddresses(configuration, resources);
+    if (!first || probed.has(id)) return [];
+    return [{ id, host: first.address.includes(':') ? `[${first.address}]` : first.address }];
+  });
+}

@@ -5,15 +5,13 @@
 
 import { exposingIpmiParameters } from '@nyx/agents/contract';
 import {
-  type ClusterConfiguration,
   deviceDefects,
   drbdHandlerRemedy,
-  floatingAddresses,
   LIMITS,
   PACEMAKER_DRBD_HANDLERS,
   powerLevels,
   replicatedDisks,
-  serviceLayout,
+  unprobedServices,
   writeSecret,
 } from '@nyx/config';
 import { describeDuration, joinSentences, listed, listedInFull, t } from '@nyx/foundation';
@@ -272,19 +270,6 @@ const diskNearlyFull: FindingKind = {
     ),
 };
 
-/** Returns the services without a client probe that have a floating address, themselves or in a supporting resource. */
-function unprobedServices(configuration: ClusterConfiguration) {
-  const { services, members } = serviceLayout(configuration);
-  const probed = new Set(configuration.clients.map(({ service }) => service));
-  const serviceIds = new Set(services.map(({ id }) => id));
-  return services.flatMap(({ id, parts }) => {
-    const own = parts.filter((part) => part === id || !serviceIds.has(part));
-    const resources = own.flatMap((part) => members.get(part) ?? []).map(({ primitive }) => primitive.id);
-    const [first] = floatingAddresses(configuration, resources);
-    return first && !probed.has(id) ? [{ id, address: first.address }] : [];
-  });
-}
-
 const serviceUnprobed: FindingKind = {
   severity: 'hint',
   look({ configuration }) {
@@ -292,12 +277,11 @@ const serviceUnprobed: FindingKind = {
       configuration && configuration.clients.length < LIMITS.clients ? unprobedServices(configuration) : [];
     const [first] = services;
     if (!first) return [];
-    const host = first.address.includes(':') ? `[${first.address}]` : first.address;
     return [
       {
         nodes: [],
         message: t`no client probe checks the floating address of ${listed(services.map(({ id }) => id))}, so the status does not show whether clients get a response`,
-        remedy: t`Add a probe with an HTTP URL or tcp://ADDRESS:PORT, for example: nyxctl resource set ${first.id} clients=http://${host}/`,
+        remedy: t`Add a probe with an HTTP URL or tcp://ADDRESS:PORT, for example: nyxctl resource set ${first.id} clients=http://${first.host}/`,
       },
     ];
   },

@@ -11,7 +11,7 @@ import { stripInstance } from '../../state/names.ts';
 import { reasonWords } from '../words.ts';
 import { type Cause, mergeCauses, plainCause, remedy } from './cause.ts';
 import { failureCause, failureOn } from './failures.ts';
-import { preferringLocation } from './locations.ts';
+import { moveRemedy, preferringLocation } from './locations.ts';
 import { describeOutcome } from './outcome.ts';
 import { informativeCauses, whyBanned, whyNotPromoted, whyNowhere } from './places.ts';
 import type { PlanIndex } from './plan-index.ts';
@@ -395,7 +395,7 @@ export function whyStays(
       .flatMap((part) => scoreCauses(lookup, member, part, node));
   const causes = mergeCauses([...speak(place, true), ...speak(other, false)]);
   const preferences = mergeCauses(speak(other, true));
-  const move = remedy({ command: `move ${member.top} ${other}`, assumption: `move ${member.top} to ${other}` });
+  const move = moveRemedy(lookup, member, other, null);
   const [name, score] = [lookup.nameOf('resource-stickiness'), formatScore(stickinessScore)];
   const sticks =
     preferences.length > 0

@@ -4,6 +4,7 @@ import { listed, t } from '@nyx/foundation';
 import type { LocationConstraint } from '../../model/constraint.ts';
 import type { Condition } from '../../model/rule.ts';
 import { formatScore, INFINITY } from '../../model/score.ts';
+import type { ResourceAssignment } from '../../plan/schedule.ts';
 import { boundsOf } from '../../rules/evaluate.ts';
 import type { Remedy } from '../reasons.ts';
 import { momentWords, reasonWords } from '../words.ts';
@@ -19,23 +20,36 @@ const constraintsOf = (lookup: PlanIndex, id: string, resource: string): readonl
   lookup.model.constraints.locations.filter((each) => each.id === id && lookup.refersTo(each.resource, resource));
 
 /**
- * Matches the IDs of constraints created by the move and ban commands of other tools. They are easily forgotten and
+ * True for the IDs of constraints created by the move and ban commands of other tools. They are easily forgotten and
  * apply until removed.
  */
-const LEFT_BEHIND = /^cli-(?:ban|prefer|standby)-/;
+export const isLeftByMove = (id: string): boolean => /^cli-(?:ban|prefer|standby)-/.test(id);
 
-/** Suggests removing a constraint left over from a move or ban. Returns `null` for any other constraint. */
-const undoing = (id: string): Remedy | null =>
-  LEFT_BEHIND.test(id)
-    ? remedy({
-        instructions: t`remove constraint ${id} if it is no longer needed`,
-        assumption: `remove constraint ${id}`,
-      })
-    : null;
+const removal = (id: string): Remedy =>
+  remedy({ instructions: t`remove constraint ${id} if it is no longer needed`, assumption: `remove constraint ${id}` });
+
 const constraintCause = (id: string, sentence: string): Cause =>
-  plainCause(LEFT_BEHIND.test(id) ? t`${sentence}; it is left over from a move or ban` : sentence, {
-    remedy: undoing(id),
-  });
+  isLeftByMove(id)
+    ? plainCause(t`${sentence}; it is left over from a move or ban`, { remedy: removal(id) })
+    : plainCause(sentence);
+
+/** Suggests a move, or the removal of a mandatory preference for the current node, which no move can outweigh. */
+export function moveRemedy(
+  lookup: PlanIndex,
+  { resource, top, nextNode }: ResourceAssignment,
+  to: string | null,
+  role: 'Promoted' | null,
+): Remedy {
+  const pin = lookup.model.constraints.locations.find(
+    (each) =>
+      !each.origin &&
+      each.node === nextNode &&
+      each.score === INFINITY &&
+      (each.role === 'Promoted') === (role === 'Promoted') &&
+      lookup.refersTo(each.resource, resource),
+  );
+  return pin ? removal(pin.id) : remedy({ command: `move ${top} ${to}`, assumption: `move ${top} to ${to}` });
+}
 
 /** Explains how the location constraint bans the resource from the node. */
 export function forbiddingLocation(lookup: PlanIndex, id: string, resource: string, node: string): readonly Cause[] {

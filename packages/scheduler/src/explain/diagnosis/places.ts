@@ -10,7 +10,7 @@ import { stripInstance } from '../../state/names.ts';
 import { contributionWords } from '../words.ts';
 import { type Cause, mergeCauses, plainCause, remedy } from './cause.ts';
 import { failuresBehind } from './failures.ts';
-import { forbiddingLocation, preferringLocation } from './locations.ts';
+import { forbiddingLocation, moveRemedy, preferringLocation } from './locations.ts';
 import { nodeUnavailableCause } from './nodes.ts';
 import type { PlanIndex } from './plan-index.ts';
 import { stoppedOnPurpose } from './requests.ts';
@@ -440,7 +440,8 @@ function promotionScoreCause(lookup: PlanIndex, { resource, promotion }: Resourc
 /** Returns the cause "instances on other nodes rank higher for promotion". */
 function outscoredCauses(lookup: PlanIndex, clone: string, here: ResourceAssignment): readonly Cause[] {
   const promoted = lookup.members(clone).filter(({ nextRole }) => nextRole === 'Promoted');
-  if (promoted.length === 0) return [];
+  const [holder] = promoted;
+  if (!holder) return [];
   const scores = promoted.map(({ nextNode, promotion }) => `${nextNode} ${formatScore(promotion?.score ?? 0)}`);
   const own = `${here.nextNode} ${formatScore(here.promotion?.score ?? 0)}`;
   const max = lookup.cloneOf(here.resource)?.meta['promoted-max'] ?? '1';
@@ -449,7 +450,7 @@ function outscoredCauses(lookup: PlanIndex, clone: string, here: ResourceAssignm
     plainCause(
       t`promotion is preferred on ${places} (scores: ${[...scores, own].join(', ')}), and promoted-max is ${max}`,
       {
-        remedy: remedy({ command: `move ${clone} ${here.nextNode}`, assumption: `move ${clone} to ${here.nextNode}` }),
+        remedy: moveRemedy(lookup, holder, here.nextNode, 'Promoted'),
         isOutscored: true,
         isWeighed: true,
       },

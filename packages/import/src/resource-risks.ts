@@ -1,0 +1,135 @@
+/** Finds the settings of resources that the import keeps, although they can prevent a failover or cause an outage. */
+import { type ClusterConfiguration, type PlacedPrimitive, placedPrimitives } from '@nyx/config';
+import { listedInFull } from '@nyx/foundation';
+import { type ClusterModel, isLeftByMove } from '@nyx/scheduler';
+import { flagOf } from './convert-resources.ts';
+import type { Risk } from './risks.ts';
+
+interface RecipeWarning {
+  /** The page in `docs/guides/recipes` that has the warning. */
+  readonly recipe: string;
+  /** The agent's name within `ocf:heartbeat`. */
+  readonly type: string;
+  /** A parameter that is not set is empty. */
+  readonly applies: (parameter: (name: string) => string, placed: PlacedPrimitive) => boolean;
+  readonly danger: string;
+  readonly fix: string;
+}
+
+const RECIPE_WARNINGS: readonly RecipeWarning[] = [
+  {
+    recipe: 'nfs',
+    type: 'nfsserver',
+    applies: (parameter) => parameter('nfs_shared_infodir') !== '',
+    danger: 'on Debian 12, nfs_shared_infodir can fail the stop and get the host fenced',
+    fix: 'Use systemd:nfs-server',
+  },
+  {
+    recipe: 'redis',
+    type: 'redis',
+    applies: (parameter, { clone }) => Boolean(clone?.promotion) && !flagOf(parameter('wait_last_known_master'), false),
+    danger: 'without wait_last_known_master, a stale replica can be promoted',
+    fix: 'Set that parameter to true',
+  },
+  {
+    recipe: 'mariadb',
+    type: 'mariadb',
+    applies: (parameter, { clone }) =>
+      Boolean(clone?.promotion) && (parameter('binary') === '' || parameter('client_binary') === ''),
+    danger: 'the agent alone can lose commits in a failover',
+    fix: 'Install the scripts for binary and client_binary',
+  },
+  {
+    recipe: 'postgresql',
+    type: 'pgsqlms',
+    applies: () => true,
+    danger: 'PAF cannot stop a crashed former primary, so its host can be fenced after each boot',
+    fix: 'Use the agent ocf:local:pgsqlms',
+  },
+  {
+    recipe: 'docker',
+    type: 'docker',
+    applies: (parameter) => /--restart[= ]+(?!no\b)\S/.test(parameter('run_opts')),
+    danger: 'with --restart, Docker starts a second container when a failed host returns',
+    fix: 'Remove it from run_opts',
+  },
+  {
+    recipe: 'docker',
+    type: 'docker',
+    applies: (parameter) => /(^|\s)(-v|--volume)[= ]+\//.test(parameter('run_opts')),
+    danger: '--volume creates an empty directory if the data is missing',
+    fix: 'Use --mount',
+  },
+  {
+    recipe: 'docker',
+    type: 'docker',
+    applies: (parameter) => /(^|\/)[^/:]+(:latest)?$/.test(parameter('image')),
+    danger: 'the tag latest can be a different image on each node',
+    fix: 'Name a version',
+  },
+  {
+    recipe: 'scheduled-job',
+    type: 'symlink',
+    applies: (parameter) => parameter('link').startsWith('/etc/cron'),
+    danger: 'a link for cron survives a power cut, so the jobs can run on two hosts',
+    fix: 'Use a timer',
+  },
+  {
+    recipe: 'apache',
+    type: 'apache',
+    applies: () => true,
+    danger: "with this agent, Debian's log rotation does not reload Apache",
+    fix: 'Use systemd:apache2',
+  },
+];
+
+export const resourceRisks = (model: ClusterModel, configuration: ClusterConfiguration): readonly Risk[] => [
+  ...leftoverMoves(model),
+  ...unmonitoredPromotions(configuration),
+  ...RECIPE_WARNINGS.flatMap((warning) => recipeRisks(configuration, warning)),
+];
+
+function leftoverMoves({ constraints }: ClusterModel): readonly Risk[] {
+  const ids = constraints.locations.map(({ id }) => id).filter(isLeftByMove);
+  if (ids.length === 0) return [];
+  const message = `A Pacemaker move or ban left ${listedInFull(ids)} behind, which can prevent a move or failover.`;
+  const remedy = `If that is not intended and the resource may move now, run: pcs constraint remove ${ids.join(' ')}`;
+  return [{ kind: 'leftover-move', message, remedy }];
+}
+
+function unmonitoredPromotions(configuration: ClusterConfiguration): readonly Risk[] {
+  const ids = placedPrimitives(configuration).flatMap(({ primitive: { id, operations }, clone }) =>
+    clone?.promotion && !operations.monitors?.some(({ role }) => role === 'Promoted') ? id : [],
+  );
+  if (ids.length === 0) return [];
+  const message = `The promoted role of ${listedInFull(ids)} has no monitor to notice a failure.`;
+  return [
+    {
+      kind: 'unmonitored-promotion',
+      message,
+      remedy: 'Add a monitor with the role Promoted and an interval of its own.',
+    },
+  ];
+}
+
+function recipeRisks(
+  configuration: ClusterConfiguration,
+  { recipe, type, applies, danger, fix }: RecipeWarning,
+): readonly Risk[] {
+  const ids = placedPrimitives(configuration).flatMap((placed) => {
+    const { id, agent, parameters } = placed.primitive;
+    const parameter = (name: string): string => {
+      const value = parameters[name];
+      return typeof value === 'string' ? value : '';
+    };
+    return agent === `ocf:heartbeat:${type}` && applies(parameter, placed) ? id : [];
+  });
+  if (ids.length === 0) return [];
+  return [
+    {
+      kind: 'recipe',
+      message: `${listedInFull(ids)}: ${danger}.`,
+      remedy: `${fix}, as in docs/guides/recipes/${recipe}.md.`,
+    },
+  ];
+}
