@@ -46,6 +46,34 @@ async function awaitHealth(guests: Pair<Guest>, manager: Product): Promise<void>
   });
 }
 
+const setHandler = (guest: Guest, command: string): Promise<string> =>
+  guest.must(`sed -i 's|fence-peer "[^"]*"|fence-peer "${command}"|' /etc/drbd.d/data.res`);
+
+async function checkSiteHandlers([first, second]: Pair<Guest>): Promise<void> {
+  await setHandler(second, '/bin/false');
+  const unknown = await first.run(`${ADOPT} --yes`);
+  report('an unknown handler needs consent', unknown.stderr.includes('--keep-drbd-handlers'), unknown.stderr);
+  await second.write('/usr/local/sbin/wrapper', '#!/bin/sh\nexec /usr/lib/drbd/crm-fence-peer.sh\n', '755');
+  await setHandler(second, '/usr/local/sbin/wrapper');
+  const { status, stderr } = await first.run(`${ADOPT} --keep-drbd-handlers`);
+  const isUntouched = await succeeds(first, 'test ! -e /var/lib/nyx/handover');
+  report("a wrapper of Pacemaker's handler is refused before any change", status === 4 && isUntouched, stderr);
+  // The scenes depend on this edit.
+  await setHandler(second, /fence-peer\s+"(.*)"/.exec(stderr)?.[1] ?? '');
+}
+
+async function checkReturnedHandler(idle: Guest): Promise<void> {
+  await setHandler(idle, '/usr/lib/drbd/crm-fence-peer.sh');
+  let remedy = '';
+  await eventually("Pacemaker's handler is a problem, and no takeover is promised", async () => {
+    const verdict = (await statusOf(idle))?.verdict;
+    remedy = verdict?.problems.find(({ code }) => code === 'NYX_CLUSTER_HANDLER_NEEDS_PACEMAKER')?.nextStep?.text ?? '';
+    return remedy !== '' && verdict?.takeover === null;
+  });
+  await setHandler(idle, /"(.*)"/.exec(remedy)?.[1] ?? '');
+  await eventually('the remedy restores the takeover', async () => Boolean((await statusOf(idle))?.verdict.takeover));
+}
+
 async function hasFinishedFailover(survivor: Guest, manager: Product): Promise<boolean> {
   if (manager === pacemaker) return succeeds(survivor, 'crm_mon -1 | grep -q OFFLINE: && crm_resource --wait');
   const status = await statusOf(survivor);
@@ -70,7 +98,11 @@ const SCENES: Readonly<Record<string, Scene>> = {
     },
     manager: nyx,
   },
-  'after the handover': { afterBreak: (idle) => expectRefusal(idle, UNDO), manager: nyx },
+  'after the handover': {
+    beforeBreak: checkReturnedHandler,
+    afterBreak: (idle) => expectRefusal(idle, UNDO),
+    manager: nyx,
+  },
   'during the rollback': {
     beforeBreak: (idle) => interrupt(idle, UNDO, 'Waiting for Pacemaker'),
     async afterBreak(idle) {
@@ -114,6 +146,7 @@ async function scenario(guests: Pair<Guest>): Promise<void> {
   const { invitation, address } = JSON.parse(await first.must('nyxctl import --json')) as Record<string, string>;
   await second.must(`nyxctl join ${address} --timeout 10min`, invitation);
   await awaitHealth(guests, pacemaker);
+  await checkSiteHandlers(guests);
   for (const [name, scene] of Object.entries(SCENES)) await play(guests, name, scene);
 }
 

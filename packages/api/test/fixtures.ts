@@ -103,6 +103,8 @@ const ADOPTED_HOST: HostState = {
   dependents: [],
   pacemakerInstalled: true,
   filesToEdit: [],
+  handlers: [],
+  stockHandler: '/usr/lib/drbd/crm-fence-peer.sh',
   weakVolumes: [],
   manualVolumes: [],
   unrestorableFiles: [],

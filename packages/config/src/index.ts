@@ -98,6 +98,7 @@ export { isExcludedFrom, isNeverProbedOn, locationsOf } from './model/node-exclu
 export { type Replacements, replacementsBetween } from './model/replacements.ts';
 export type { ReplicatedDisk } from './model/replicated-disks.ts';
 export {
+  DRBD_AGENT,
   drbdHandlerRemedy,
   drbdPoliciesIn,
   PACEMAKER_DRBD_HANDLERS,

@@ -27,6 +27,14 @@ const HostState = Type.Object({
   units: list('The units of Pacemaker, Corosync and pcsd that are active or enabled.'),
   dependents: list('The running programs that need Corosync or Pacemaker: SBD and DLM.'),
   filesToEdit: list('The DRBD files whose handlers are yet to be replaced.'),
+  handlers: Type.Array(
+    Type.Object({ volume: Type.String(), path: Type.String(), kind: Type.String(), needs: Nullable(Type.String()) }),
+    {
+      description:
+        'The DRBD handlers that would remain. `needs` is the part of Pacemaker that one calls, or null if Nyx cannot judge it.',
+    },
+  ),
+  stockHandler: Type.String({ description: "Pacemaker's fence-peer handler for the host's version of DRBD." }),
   weakVolumes: list('The DRBD resources whose fencing policy could be raised to resource-and-stonith.'),
   manualVolumes: list('The DRBD resources whose configuration Nyx does not understand.'),
   unrestorableFiles: list("The files that would still have Nyx's handler after an undo."),

@@ -21,7 +21,7 @@ import type {
 import type { KernelAnswer, LocalNetworkFailure, ProbeChange } from './ports.ts';
 import type { ConsequenceOf, Environment } from './replicated/apply/context.ts';
 import type { TimerEffect } from './replicated/machines/machine.ts';
-import type { AgentRecommendations, ReplicatedCopy } from './replicated/messages/agent-messages.ts';
+import type { AgentRecommendations, PacemakerHandler, ReplicatedCopy } from './replicated/messages/agent-messages.ts';
 import type { AttributeChange, MessageBody, MessageOf } from './replicated/messages/messages.ts';
 import type { Moment } from './replicated/messages/moment.ts';
 import type { ArmedWatchdog } from './replicated/messages/witness-messages.ts';
@@ -183,6 +183,7 @@ export type InputBody =
   /** The digests of the keys in this node's key file, and of those that the host which it replaces has. */
   | { readonly type: 'keys'; readonly keys: string[]; readonly retiredKeys: string[] }
   | ({ readonly type: 'client-probe' } & ProbeChange)
+  | { readonly type: 'pacemaker-handlers'; readonly handlers: PacemakerHandler[] }
   | { readonly type: 'copies'; readonly copies: readonly ReplicatedCopy[] }
   /**
    * This node's configuration file was written. The digest is empty if the file is not a valid configuration. `differs`:

@@ -262,6 +262,8 @@ export class ManagerCore {
         return this.#reports.noteNetwork(input, this.#effects);
       case 'keys':
         return this.#reports.noteConditions({ keys: input.keys, retiredKeys: input.retiredKeys }, this.#effects);
+      case 'pacemaker-handlers':
+        return this.#reports.noteConditions({ pacemakerHandlers: input.handlers }, this.#effects);
       case 'copies':
         return this.#reports.noteConditions({ copies: [...input.copies] }, this.#effects);
       case 'client-probe':

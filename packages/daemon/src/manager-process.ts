@@ -43,6 +43,7 @@ import type { DaemonOptions } from './command-line.ts';
 import { DrbdWatch } from './disk/drbd-watch.ts';
 import { startDoctor } from './doctor.ts';
 import { equipmentOf } from './equipment.ts';
+import { watchHandlers } from './handover/drbd-handlers.ts';
 import { shareHostSteps } from './handover/share-host-steps.ts';
 import { lightProcesses } from './kernel/light-processes.ts';
 import {
@@ -129,6 +130,7 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
   started = manager;
   secrets.onChange(() => manager.refreshSecrets());
   secrets.reportProblems();
+  void watchHandlers(manager, log);
   const programCalls = await listenForPrograms(programs.socket, answeringBy(manager, agents), log);
   stopped.then(() => manager.shutDown());
   const api = await serveApi({ ring, manager, agents, options, local, log, logs, disks, network, secrets });

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { misnamedSectionsIn, pacemakerHandlersIn } from '../src/io/drbd-handlers.ts';
 
-it('finds handlers in resource files and included files, but not in comments', async () => {
+it('finds handlers in resource files and included files, but not in comments or unused files', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'nyx-drbd-handlers-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   expect(await pacemakerHandlersIn(directory)).toEqual([]);
@@ -13,7 +13,8 @@ it('finds handlers in resource files and included files, but not in comments', a
   const files = {
     'drbd.conf': `include "drbd.d/*.res";\ninclude "${directory}/site.*";`,
     'site.inc': 'include "drbd.conf";\ncommon { handlers { unfence-peer "/usr/lib/drbd/crm-unfence-peer.sh"; } }',
-    'drbd.d/global_common.conf': '# fence-peer "/usr/lib/drbd/crm-fence-peer.sh";',
+    'drbd.d/unused.conf': 'resource new { handlers { fence-peer "/usr/lib/drbd/crm-fence-peer.sh"; } }',
+    'drbd.d/comment.res': '# fence-peer "/usr/lib/drbd/crm-fence-peer.sh";',
     'drbd.d/old.res': 'resource old { handlers { fence-peer "/usr/lib/drbd/crm-fence-peer.9.sh"; } }',
     'drbd.d/new.res': 'resource new { handlers { fence-peer "/run/nyx/programs/drbd-fence-peer new"; } }',
   };

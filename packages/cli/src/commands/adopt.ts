@@ -13,13 +13,14 @@ export const adopt: Command = {
   options: {
     undo: { help: "Start Pacemaker again, restore DRBD's files, and hand the resources back" },
     'drbd-fencing': { help: "Set DRBD's fencing policy to resource-and-stonith without asking" },
+    'keep-drbd-handlers': { help: 'Confirm that the DRBD handlers that Nyx cannot judge work without Pacemaker' },
     'accept-data-loss': { help: 'Import replicated or shared data although the cluster has no fencing' },
     timeout: { value: 'DURATION', help: 'Maximum time for each wait (default: 120s)' },
     ...YES,
   },
   details: [
     'Run this on one node, after nyxctl import and nyxctl join. The command imports what has changed in Pacemaker, checks the ' +
-      'replicas and the fence devices, and shows its steps. On a terminal, it asks for confirmation.',
+      'replicas, their handlers and the fence devices, and shows its steps. On a terminal, it asks for confirmation.',
     "It then puts Pacemaker in maintenance mode, replaces DRBD's handlers and lets Nyx manage the resources. Finally it stops and " +
       'disables Pacemaker, Corosync and pcsd on all nodes, and moves the console to port 2224. No resource is stopped.',
     'If the command is interrupted, run it again, with or without --undo.',

@@ -194,11 +194,13 @@ export async function giveBack(handover: Handover): Promise<ExitCode> {
     terminal.print('unchanged: Nyx only observes the resources, and there is no handover to undo.');
     return EXIT.done;
   }
+  const stopped = hosts.flatMap(({ node, begun, pacemaker }) => (begun && pacemaker === 'stopped' ? node : []));
+  const isPacemakerPassive = isManaging || hosts.every(({ pacemaker }) => pacemaker !== 'managing');
   await confirmSteps(handover, [
-    'Start Corosync and Pacemaker where they are stopped.',
+    stopped.length > 0 && `Start Corosync and Pacemaker on ${listedInFull(stopped)}.`,
     isManaging && 'Let Nyx only observe, and free port 2224.',
-    'Let Pacemaker probe all resources.',
-    "Restore any edited DRBD files, end Pacemaker's maintenance mode, and restore pcsd.",
+    isPacemakerPassive && 'Let Pacemaker probe all resources, and end its maintenance mode.',
+    'Restore pcsd and any edited DRBD files.',
   ]);
   await withoutSuddenExit(() => performSteps(handover, isManaging, absent));
   context.result({ managedBy: 'Pacemaker' });

@@ -1,6 +1,6 @@
 /** Hands the resources from Pacemaker to Nyx, and retires Pacemaker. */
 import { readFile } from 'node:fs/promises';
-import { drbdHandlerRemedy, PORTS } from '@nyx/config';
+import { PORTS } from '@nyx/config';
 import type { CommandOutcome } from '@nyx/contract';
 import { listed, listedInFull, withoutPeriod } from '@nyx/foundation';
 import { API_PORT_BESIDE, asManaging, drbdBansIn, partedVolumes, soleHolders, withApiPort } from '@nyx/import';
@@ -28,13 +28,13 @@ import {
   untilClear,
 } from './handover.ts';
 import { importAgain, refuseLaterChanges } from './import-again.ts';
+import { confirmUnknownHandlers, refusePacemakerHandlers } from './remaining-handlers.ts';
 
 const SAVED_CIB = '/var/lib/pacemaker/cib/cib.xml';
 
-const allOf = (
-  hosts: readonly Host[],
-  list: 'units' | 'filesToEdit' | 'weakVolumes' | 'manualVolumes',
-): readonly string[] => [...new Set(hosts.flatMap((host) => host[list]))];
+const allOf = (hosts: readonly Host[], list: 'units' | 'filesToEdit' | 'weakVolumes'): readonly string[] => [
+  ...new Set(hosts.flatMap((host) => host[list])),
+];
 
 const isPacemakerGone = (hosts: readonly Host[]): boolean => hosts.every(({ pacemaker }) => pacemaker === 'stopped');
 const isResumed = (hosts: readonly Host[]): boolean =>
@@ -87,6 +87,8 @@ async function wantsDrbdFencing(handover: Handover, hosts: readonly Host[]): Pro
 }
 
 async function editDrbd(handover: Handover, setsFencing: boolean): Promise<void> {
+  // A file may have changed while the command waited for the confirmation.
+  refusePacemakerHandlers(await onAllHosts(handover, 'inspect'));
   await onAllHosts(handover, 'swap-handlers');
   if (setsFencing) await onAllHosts(handover, 'set-drbd-fencing');
 }
@@ -217,14 +219,6 @@ async function askForPassword(handover: Handover): Promise<void> {
   terminal.print(`To let ${USER_DEFAULT} sign in to the console: ${program} user ${user ? 'password' : 'add'}`);
 }
 
-function printManualSteps({ context: { terminal } }: Handover, hosts: readonly Host[]): void {
-  const volumes = allOf(hosts, 'manualVolumes');
-  if (volumes.length > 0)
-    terminal.print(
-      `Nyx does not understand the DRBD configuration of ${listedInFull(volumes)}, and leaves it alone. ${drbdHandlerRemedy()}`,
-    );
-}
-
 async function performSteps(
   handover: Handover,
   hosts: readonly Host[],
@@ -267,13 +261,14 @@ export async function takeOver(handover: Handover): Promise<ExitCode> {
   else if (!found.some(({ begun }) => begun)) refuseFor(['Nyx is already managing the resources']);
   // The new import may have added a volume.
   const hosts = isObserving ? await onAllHosts(handover, 'inspect') : found;
-  const [files, units] = [allOf(hosts, 'filesToEdit'), allOf(hosts, 'units')];
+  refusePacemakerHandlers(hosts);
+  if (isObserving) await confirmUnknownHandlers(handover, hosts);
+  const [files, weak, units] = [allOf(hosts, 'filesToEdit'), allOf(hosts, 'weakVolumes'), allOf(hosts, 'units')];
   const setsFencing = await wantsDrbdFencing(handover, hosts);
-  printManualSteps(handover, hosts);
   const steps = [
     hosts.some(({ pacemaker }) => pacemaker === 'managing') && 'Put Pacemaker in maintenance mode.',
     files.length > 0 && `Replace DRBD's handlers in ${listedInFull(files)}, with backups in /var/lib/nyx/handover.`,
-    setsFencing && "Set DRBD's fencing policy to resource-and-stonith.",
+    setsFencing && weak.length > 0 && `Set DRBD's fencing policy to resource-and-stonith for ${listedInFull(weak)}.`,
     isObserving && 'Probe all resources, and let Nyx manage them.',
     units.length > 0 && `Stop and disable ${listedInFull(units)} on all nodes.`,
     ports.api === API_PORT_BESIDE && `Move the console and the API to port ${PORTS.api}.`,

@@ -29,6 +29,7 @@ import { phrase } from '../reporting/phrases.ts';
 import type { Obstacle, RecordedGap } from '../reporting/service-events.ts';
 import { endedResources } from '../scheduling/ended-resources.ts';
 import { planWithFutureScores } from './future-scores.ts';
+import { handlerObstacle, volumesNeedingPacemaker } from './pacemaker-handlers.ts';
 import { arbitrationObstacle, fencingObstacle, needsFencing } from './readiness.ts';
 import { unavailableNodes } from './unavailable-nodes.ts';
 
@@ -71,6 +72,11 @@ export function takeoverGap(view: TakeoverView, model: ClusterModel, plan: Sched
   const best = hopeful?.plan ?? then;
   const ended = endedIn(best);
   const uncertain = hopeful ? endedIn(then).filter((id) => !ended.includes(id)) : [];
+  const refused = volumesNeedingPacemaker(view).filter(
+    (volume) => isPromotedIn(best, volume) && isPromotedIn(plan, { ...volume, node }),
+  );
+  if (refused[0])
+    return gap([...refused.map(({ primitive }) => primitive), ...ended, ...uncertain], handlerObstacle(refused[0]));
   if (ended.length === 0) {
     const hidden = unreachableAddresses(view, heldBy(configuration, plan, node), best);
     const [ids, successors] = [hidden.map(({ id }) => id), new Set(hidden.map(({ successor }) => successor))];
@@ -97,6 +103,12 @@ export const hasMaintenance = ({ state, configuration }: ConfiguredState): boole
 const topsOf = (configuration: ClusterConfiguration, ids: readonly string[]): string[] => [
   ...new Set(ids.flatMap((id) => primitiveOf(configuration, id) ?? []).map(topLevelOf)),
 ];
+
+const isPromotedIn = ({ assignment }: Schedule, { primitive, node }: { primitive: string; node: string }): boolean =>
+  assignment.resources.some(
+    ({ resource, nextNode, nextRole }) =>
+      nextRole === 'Promoted' && nextNode === node && withoutNumber(resource) === primitive,
+  );
 
 const withoutNode = (model: ClusterModel, node: string): ClusterModel =>
   inject(model, [{ kind: 'node', node, state: 'down' }]);

@@ -43,6 +43,7 @@ import { ManagerCore } from '../manager-core.ts';
 import type { AlertPort, ClientPort, NetworkEvidencePort, ReplicationPort } from '../ports.ts';
 import { QueryWorker, rejectIfInvalid } from '../query-worker/index.ts';
 import { nameOfId } from '../replicated/apply/names.ts';
+import type { PacemakerHandler } from '../replicated/messages/agent-messages.ts';
 import { guarded } from '../replicated/reporting/guard.ts';
 import { entriesAfter, reportingOf } from '../replicated/reporting/journal.ts';
 import { goneNames } from '../replicated/state/cluster-state.ts';
@@ -121,6 +122,8 @@ export interface RunningManager extends ClusterService {
   shutDown(): void;
   /** Reports the digests of the keys in this node's key file, and of those that a replaced host has. */
   noteKeys(keys: string[], retiredKeys: string[]): void;
+  /** Reports all DRBD handlers on this host that need Pacemaker. */
+  notePacemakerHandlers(handlers: PacemakerHandler[]): void;
   /** Stops the manager immediately. Resources on this node keep running. */
   stop(): Promise<void>;
 }
@@ -404,6 +407,10 @@ class Manager implements RunningManager {
 
   noteKeys(keys: string[], retiredKeys: string[]): void {
     this.#feed({ type: 'keys', keys, retiredKeys });
+  }
+
+  notePacemakerHandlers(handlers: PacemakerHandler[]): void {
+    this.#feed({ type: 'pacemaker-handlers', handlers });
   }
 
   status(): StatusView {

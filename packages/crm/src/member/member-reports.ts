@@ -16,7 +16,7 @@ import type { OpenOperations } from './open-operations.ts';
 import type { RingWatch } from './ring-watch.ts';
 
 type Conditions = Required<Pick<Observed, 'launchError' | 'exitedResources' | 'networkFailure' | 'copies'>> &
-  Pick<Observed, 'fileDigest' | 'disk' | 'keys' | 'retiredKeys'>;
+  Pick<Observed, 'fileDigest' | 'disk' | 'keys' | 'retiredKeys' | 'pacemakerHandlers'>;
 
 /** What a member has begun, and reports when it catches up. */
 interface OwnWork {

@@ -106,6 +106,8 @@ export const RESOURCE_PHRASES = {
   'no-usable-device': ({ node }: With<'node'>) => t`no usable fence device is configured for ${node}`,
   'promotion-undecided': ({ resource, nodes }: With<'resource'> & { nodes: Names }) =>
     t`the agent of ${resource} has set no promotion score on ${listed(nodes)}; some agents set it only when the promoted instance is gone`,
+  'handler-needs-pacemaker': ({ resource, node }: With<'resource' | 'node'>) =>
+    t`a DRBD handler of ${resource} on ${node} needs Pacemaker`,
   'successors-unreachable': ({ nodes }: { nodes: Names }) => t`clients cannot reach ${listed(nodes)}`,
   'nodes-unavailable': ({ nodes }: { nodes: readonly UnavailableNode[] }) => listed(nodes.map(describeUnavailable)),
   'successors-inquorate': ({ nodes }: { nodes: Names }) => t`${listed(nodes)} alone would not have quorum`,

@@ -15,6 +15,7 @@ export type GapCause =
   | 'witness'
   | 'witness-changing'
   | 'replica'
+  | 'handler'
   | 'pinned'
   | 'failures'
   | 'unscored'

@@ -1,5 +1,6 @@
 /** Determines which node would take over each running resource, for the status. */
 
+import { handlerObstacle, volumesNeedingPacemaker } from '../health/pacemaker-handlers.ts';
 import { fencingObstacle, isRuledOutWhenReady } from '../health/readiness.ts';
 import type { ResourceAssessment } from '../health/services.ts';
 import { hasMaintenance, obstacleTo, recordsSuccessors } from '../health/takeover.ts';
@@ -42,6 +43,7 @@ export function currentTakeovers(
     gap.cause === 'quorum' ||
     (gap.isInMaintenance && !hasMaintenance(view)) ||
     (!usesWitness(state) && isRuledOutWhenReady(gap));
+  const needingPacemaker = volumesNeedingPacemaker(view);
   const gaps: RecordedGap[] = [];
   const uncertain: string[] = [];
   const successors = new Map<string, string>();
@@ -63,7 +65,10 @@ export function currentTakeovers(
     const others = available.filter((name) => name !== node);
     for (const id of held) {
       const to = recordsSuccessors(view) ? recorded.get(`${id} ${node}`) : others.length === 1 && others[0];
-      if (to && others.includes(to) && !stranded.has(id)) successors.set(id, to);
+      if (!to || !others.includes(to) || stranded.has(id)) continue;
+      const refused = needingPacemaker.find((volume) => volume.resource === id && volume.node === to);
+      if (refused) gaps.push({ node, resources: [id], ...handlerObstacle(refused) });
+      else successors.set(id, to);
     }
   }
   return { gaps, uncertain, successors };

@@ -4,6 +4,7 @@ import { deviceDefects, devicesFor, unfencingDevices, unsafeRequirements, withou
 import type { ResourceStatus, Warning } from '@nyx/contract';
 import { type DetailedWarning, nextStepOf } from '@nyx/contract/problems';
 import { joinSentences, listed, listedInFull, t, translated } from '@nyx/foundation';
+import { volumesNeedingPacemaker } from '../health/pacemaker-handlers.ts';
 import { pendingAbsentNodes } from '../replicated/apply/nodes/presence.ts';
 import { isOnline } from '../replicated/machines/node-machine.ts';
 import type { CredentialUse } from '../replicated/messages/access-summary.ts';
@@ -46,6 +47,7 @@ export function warningsOf(input: StatusInput, resources: readonly ResourceStatu
     ...divergenceWarnings(input),
     ...requirementWarnings(input),
     ...replicaWarnings(input),
+    ...handlerWarnings(input),
     ...activityWarnings(resources),
     ...launchWarnings(input),
     ...banWarnings(input),
@@ -287,6 +289,18 @@ function withoutFencing(input: StatusInput, target: string, remedy: string): str
     ? joinSentences([remedy, t`Or power off ${target} manually, then confirm that with: nyxctl recover`])
     : joinSentences([remedy, recoveryRemedy(input, absent)]);
 }
+
+const handlerWarnings = ({ state, configuration, isCurrent }: StatusInput): DetailedWarning[] =>
+  (configuration && isCurrent ? volumesNeedingPacemaker({ state, configuration }) : []).map(
+    ({ resource, name, node, paths }) => ({
+      ...warning(
+        'NYX_CLUSTER_HANDLER_NEEDS_PACEMAKER',
+        t`a DRBD handler of ${resource} on ${node} needs Pacemaker, so DRBD can refuse a promotion there in a failover`,
+        t`On ${node}, remove the handlers that call Pacemaker from ${listed(paths)}, and set fence-peer to "/run/nyx/programs/drbd-fence-peer ${name}" in the resource ${name}. If configuration management writes these files, change them there too.`,
+      ),
+      problem: { nodes: [node] },
+    }),
+  );
 
 const divergenceWarnings = ({ state }: StatusInput): Warning[] =>
   state.divergences.map((entry) =>

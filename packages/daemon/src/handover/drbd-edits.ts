@@ -1,7 +1,8 @@
 /**
  * Edits the handlers and the fencing policy in DRBD's configuration files, whose syntax drbd.conf(5) describes. All other
- * text stays as it is. A resource whose handlers an administrator has written is not touched.
+ * text stays as it is. A handler that an administrator has written is not touched.
  */
+import { dirname, resolve } from 'node:path';
 import { PACEMAKER_DRBD_HANDLERS } from '@nyx/config';
 
 export const NYX_HANDLER = '/run/nyx/programs/drbd-fence-peer';
@@ -44,26 +45,47 @@ function parse(path: string, tokens: Iterator<RegExpExecArray, undefined>): Stat
 const inside = ({ body }: Statement): readonly Statement[] => body?.flatMap((each) => [each, ...inside(each)]) ?? [];
 const named = (all: readonly Statement[], word: string) => all.filter(({ words }) => words[0] === word);
 const argumentOf = ({ words }: Statement): string => words.slice(1).join(' ');
-const callsPacemaker = (each: Statement): boolean =>
-  PACEMAKER_DRBD_HANDLERS.some((name) => argumentOf(each).includes(name));
 
-/** True for one call of a known handler, without other commands around it. */
-function isKnownHandler(statement: Statement): boolean {
-  const [, program = ''] = /^([\w./-]+)[\w ./=-]*$/.exec(argumentOf(statement)) ?? [];
-  return program === NYX_HANDLER || PACEMAKER_DRBD_HANDLERS.some((name) => program.endsWith(`/${name}`));
+/** Returns the program of a handler that is one call, without other commands around it, or else an empty string. */
+const programOf = (handler: Statement): string => /^([\w./-]+)[\w ./=-]*$/.exec(argumentOf(handler))?.[1] ?? '';
+const isStockHandler = (handler: Statement): boolean =>
+  PACEMAKER_DRBD_HANDLERS.some((name) => programOf(handler).endsWith(`/${name}`));
+const kindOf = ({ words: [kind = ''] }: Statement): string => (kind === 'outdate-peer' ? 'fence-peer' : kind);
+const handlersIn = (all: readonly Statement[]) => named(all, 'handlers').flatMap(inside);
+
+const templatesOf = (resource: Statement): string[] =>
+  named(inside(resource), 'template-file').map((each) => resolve(dirname(each.path), argumentOf(each)));
+
+/** Returns each section of the resource. In `all`, its own settings precede the inherited ones. */
+function definitionsIn(files: DrbdFiles, name: string) {
+  const top = [...files].flatMap(([path, text]) => parse(path, text.matchAll(TOKEN)));
+  const resources = named(top, 'resource').filter(({ body }) => body);
+  const templates = resources.flatMap(templatesOf);
+  return resources
+    .filter((section) => argumentOf(section) === name)
+    .map((section) => {
+      const [own, [template]] = [inside(section), templatesOf(section)];
+      // The `common` section of a template replaces the global one.
+      const common = named(top, 'common').filter(({ path }) =>
+        template ? path === template : !templates.includes(path),
+      );
+      const all = [...own, ...common.flatMap(inside)];
+      return { section, own, all, isComplete: named(all, 'include').length === 0 && (!template || common.length > 0) };
+    });
 }
 
 /** Returns the resource's section and settings, or `null` if Nyx does not understand them. */
 function resourceIn(files: DrbdFiles, name: string) {
-  const top = [...files].flatMap(([path, text]) => parse(path, text.matchAll(TOKEN)));
-  const [section, ...others] = named(top, 'resource').filter((each) => argumentOf(each) === name);
-  if (!section?.body || others.length > 0 || !/^[\w.-]+$/.test(name)) return null;
-  const own = inside(section);
-  const all = [...own, ...named(top, 'common').flatMap(inside)];
-  const isIndirect = named(all, 'template-file').length + named(all, 'include').length > 0;
-  const handlers = [...named(all, 'fence-peer'), ...named(all, 'outdate-peer'), ...all.filter(callsPacemaker)];
-  return isIndirect || !handlers.every(isKnownHandler) ? null : { section, own, all };
+  const [first, ...others] = definitionsIn(files, name);
+  return first?.isComplete && others.length === 0 && /^[\w.-]+$/.test(name) ? first : null;
 }
+
+/** Returns the resource's own and inherited handlers, except Nyx's. A `command` may contain a secret. */
+export const otherHandlersOf = (files: DrbdFiles, name: string) =>
+  definitionsIn(files, name)
+    .flatMap(({ all }) => [...Map.groupBy(handlersIn(all), kindOf).values()].flatMap((alike) => alike.slice(0, 1)))
+    .filter((each) => programOf(each) !== NYX_HANDLER)
+    .map((each) => ({ path: each.path, kind: kindOf(each), command: argumentOf(each) }));
 
 export const isUnderstood = (files: DrbdFiles, name: string): boolean => resourceIn(files, name) !== null;
 
@@ -89,15 +111,18 @@ function edited(files: DrbdFiles, edits: readonly Edit[]): DrbdFiles {
   return result;
 }
 
-/** Replaces Pacemaker's handlers, including those in `common`, with Nyx's. */
+/** Removes Pacemaker's stock handlers, including inherited ones. Sets Nyx's, unless the site has its own `fence-peer`. */
 export function withNyxHandler(files: DrbdFiles, name: string): DrbdFiles {
   const resource = resourceIn(files, name);
   if (!resource) return files;
   const text = `fence-peer "${NYX_HANDLER} ${name}";`;
-  const own = named(resource.own, 'fence-peer');
+  const handlers = handlersIn(resource.all);
+  const current = handlers.find((each) => kindOf(each) === 'fence-peer');
+  const own = resource.own.find((each) => each === current);
+  const isReplaceable = !current || isStockHandler(current) || programOf(current) === NYX_HANDLER;
   return edited(files, [
-    ...resource.all.filter(callsPacemaker).map((each) => ({ ...each, text: own.includes(each) ? text : '' })),
-    ...(own.length === 0 ? [insertion(resource.section, 'handlers', text)] : []),
+    ...handlers.filter(isStockHandler).map((each) => ({ ...each, text: each === own ? text : '' })),
+    ...(isReplaceable && !own ? [insertion(resource.section, 'handlers', text)] : []),
   ]);
 }
 

@@ -11,12 +11,12 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { type ClusterConfiguration, replicatedDisks } from '@nyx/config';
 import type { HostState, HostStep } from '@nyx/contract';
-import { drbdFilesIn } from '@nyx/doctor';
 import { assertNever } from '@nyx/foundation';
 import { ensureOwnDirectory, replaceFile, trustedRealPath } from '@nyx/foundation/files';
 import { type Static, Type } from 'typebox';
 import { Parse } from 'typebox/value';
 import { type DrbdFiles, isUnderstood, NYX_HANDLER, policyOf, withNyxHandler, withSafePolicy } from './drbd-edits.ts';
+import { doubtfulHandlers, readDrbdFiles } from './drbd-handlers.ts';
 
 const [PACEMAKER, COROSYNC] = ['pacemaker.service', 'corosync.service'];
 /** It holds no port, and sometimes ignores its stop for 90 s. */
@@ -89,12 +89,6 @@ async function saveMaintenanceMode(): Promise<void> {
   await run('crm_attribute', ['--name', 'maintenance-mode', '--update', 'true'], { CIB_file: SAVED_CIB });
 }
 
-async function readDrbdFiles(): Promise<DrbdFiles> {
-  const files = new Map<string, string>();
-  for (const { path } of await drbdFilesIn('/etc')) files.set(path, await readFile(path, 'utf8').catch(() => ''));
-  return files;
-}
-
 const changedPaths = (before: DrbdFiles, after: DrbdFiles): string[] =>
   [...after.keys()].filter((path) => before.get(path) !== after.get(path));
 
@@ -103,14 +97,14 @@ async function writeChanges(before: DrbdFiles, after: DrbdFiles): Promise<void> 
     await replaceFile(await trustedRealPath(path), after.get(path) ?? '', { mode: (await stat(path)).mode & 0o777 });
 }
 
-const policySection = async (): Promise<'disk' | 'net'> =>
-  /^version: 8/.test(await readFile('/proc/drbd', 'utf8').catch(() => '')) ? 'disk' : 'net';
+const isDrbd8 = async (): Promise<boolean> => /^version: 8/.test(await readFile('/proc/drbd', 'utf8').catch(() => ''));
+const policySection = async (): Promise<'disk' | 'net'> => ((await isDrbd8()) ? 'disk' : 'net');
 
 /** Unlike `drbdadm adjust`, this neither starts nor connects a resource. DRBD reads its handlers at each call. */
-async function applyPolicies(volumes: readonly string[]): Promise<void> {
+async function applyPolicies(files: DrbdFiles, volumes: readonly string[]): Promise<void> {
   for (const name of volumes) {
     const isUp = (await run('drbdsetup', ['show', name]).catch(() => '')) !== '';
-    const policy = policyOf(await readDrbdFiles(), name);
+    const policy = policyOf(files, name);
     if (isUp && policy) await run('drbdadm', [`${await policySection()}-options`, `--fencing=${policy}`, name]);
   }
 }
@@ -118,12 +112,14 @@ async function applyPolicies(volumes: readonly string[]): Promise<void> {
 export class HostSteps {
   readonly #directory: string;
   readonly #recordFile: string;
+  readonly #configuration: ClusterConfiguration;
   readonly #isObserving: boolean;
   readonly #volumes: readonly string[];
 
   constructor(stateDirectory: string, configuration: ClusterConfiguration) {
     this.#directory = join(stateDirectory, 'handover');
     this.#recordFile = join(this.#directory, 'undo.json');
+    this.#configuration = configuration;
     this.#isObserving = configuration.observing !== undefined;
     this.#volumes = replicatedDisks(configuration).map(({ name }) => name);
   }
@@ -134,14 +130,21 @@ export class HostSteps {
   }
 
   async inspect(): Promise<HostState> {
-    const [record, { enabled, active }, files] = await Promise.all([this.#read(), readUnits(), readDrbdFiles()]);
+    const [record, { enabled, active }, files] = await Promise.all([
+      this.#read(),
+      readUnits(),
+      readDrbdFiles(this.#configuration),
+    ]);
     const restored = record ? await this.#restored(record, files) : files;
+    const edited = this.#volumes.reduce(withNyxHandler, files);
     return {
       ...(await readPacemaker()),
       begun: record !== null,
       pacemakerInstalled: existsSync(PACEMAKERD),
       units: [...new Set([...active, ...enabled])],
-      filesToEdit: changedPaths(files, this.#volumes.reduce(withNyxHandler, files)),
+      filesToEdit: changedPaths(files, edited),
+      handlers: await doubtfulHandlers(edited, this.#volumes),
+      stockHandler: `/usr/lib/drbd/crm-fence-peer${(await isDrbd8()) ? '' : '.9'}.sh`,
       weakVolumes: this.#weakVolumes(files),
       manualVolumes: this.#volumes.filter((name) => !isUnderstood(files, name)),
       unrestorableFiles: [...restored].flatMap(([path, text]) =>
@@ -173,9 +176,9 @@ export class HostSteps {
       case 'start-pacemaker':
         return this.#startPacemaker(record);
       case 'restore-files': {
-        const files = await readDrbdFiles();
+        const files = await readDrbdFiles(this.#configuration);
         await writeChanges(files, await this.#restored(record, files));
-        return applyPolicies(record.policies);
+        return applyPolicies(await readDrbdFiles(this.#configuration), record.policies);
       }
       case 'end-undo':
         await restoreUnits(record, PCSD);
@@ -218,7 +221,7 @@ export class HostSteps {
 
   async #edit(record: UndoRecord, change: (files: DrbdFiles, volume: string) => DrbdFiles): Promise<void> {
     await requirePassivePacemaker();
-    const before = await readDrbdFiles();
+    const before = await readDrbdFiles(this.#configuration);
     const after = this.#volumes.reduce(change, before);
     const paths = changedPaths(before, after);
     if (paths.length === 0) return;
@@ -244,10 +247,10 @@ export class HostSteps {
   }
 
   async #setPolicy(record: UndoRecord): Promise<void> {
-    const policies = [...new Set([...record.policies, ...this.#weakVolumes(await readDrbdFiles())])];
+    const policies = [...new Set([...record.policies, ...this.#weakVolumes(await readDrbdFiles(this.#configuration))])];
     const section = await policySection();
     await this.#edit({ ...record, policies }, (files, name) => withSafePolicy(files, name, section));
-    await applyPolicies(policies);
+    await applyPolicies(await readDrbdFiles(this.#configuration), policies);
   }
 
   async #retire(units: readonly string[]): Promise<void> {

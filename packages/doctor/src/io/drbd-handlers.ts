@@ -25,18 +25,27 @@ export const misnamedSectionsIn = async (
 
 const HOST_SECTION = /\son\s([^{};]+)\{(?:(?!\son\s).)*?\baddress\s+(?:ipv[46]\s+)?\[?([\da-f.:]+)\]?:\d+\s*;/gs;
 
-/** Reads `drbd.conf` and `drbd.d` in `directory`, and all files that they include, without comments. */
-export async function drbdFilesIn(directory: string): Promise<{ path: string; text: string }[]> {
+/**
+ * Reads `drbd.conf` in `directory`, the files `others`, and all files that they refer to, without comments. `drbd.d` stands in
+ * for a missing `drbd.conf`.
+ */
+export async function drbdFilesIn(
+  directory: string,
+  others: readonly string[] = [],
+): Promise<{ path: string; text: string }[]> {
   const paths = new Set<string>();
   const include = async (from: string, pattern: string): Promise<void> => {
     for await (const path of glob(pattern, { cwd: from })) paths.add(resolve(from, path));
   };
-  await include(directory, '{drbd.conf,drbd.d/*.conf,drbd.d/*.res}');
+  await include(directory, 'drbd.conf');
+  if (paths.size === 0) await include(directory, 'drbd.d/*.{conf,res}');
+  for (const path of others) await include(directory, path);
   const found = [];
   // Iterating a set also visits the paths that are added meanwhile, each once, so an include loop ends.
   for (const path of paths) {
     const text = (await readFile(path, 'utf8').catch(() => '')).replaceAll(/#.*/g, '');
-    for (const [, pattern = ''] of text.matchAll(/\binclude\s+"?([^";]+)/g)) await include(dirname(path), pattern);
+    for (const [, pattern = ''] of text.matchAll(/\b(?:include|template-file)\s+"?([^";]+)/g))
+      await include(dirname(path), pattern);
     found.push({ path, text });
   }
   return found;

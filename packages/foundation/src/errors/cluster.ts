@@ -160,6 +160,10 @@ export const CLUSTER_ERRORS = {
     meaning: 'The resource cannot be moved to the requested node.',
     remedy: 'See where the resource runs, and why, with: nyxctl status',
   },
+  NYX_CLUSTER_HANDLER_NEEDS_PACEMAKER: {
+    meaning: 'A DRBD handler on a node calls Pacemaker, so a failover to that node can fail.',
+    remedy: "Replace Pacemaker's handlers with Nyx's in DRBD's configuration.",
+  },
   NYX_CLUSTER_HANDOVER_REFUSED: {
     meaning: 'A host could not do its part of the handover between Pacemaker and Nyx.',
     remedy: 'Fix the cause that the message names, and repeat the command.',

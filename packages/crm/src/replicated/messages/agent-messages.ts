@@ -71,3 +71,7 @@ export const ReplicatedCopy = ReadonlyFields({
   frozen: Type.Optional(Flag),
 });
 export type ReplicatedCopy = Static<typeof ReplicatedCopy>;
+
+/** The DRBD resource `volume` has a handler in the file `path` that needs Pacemaker. */
+export const PacemakerHandler = ReadonlyFields({ volume: Text, path: Text });
+export type PacemakerHandler = Static<typeof PacemakerHandler>;

@@ -25,7 +25,7 @@ import {
   Texts,
 } from '../../schema-parts.ts';
 import { AccessSummary, CredentialUses } from './access-summary.ts';
-import { Described, Launchable, ReplicatedCopy, SecretUnreadable } from './agent-messages.ts';
+import { Described, Launchable, PacemakerHandler, ReplicatedCopy, SecretUnreadable } from './agent-messages.ts';
 import { AlertsDelivered, IncidentUpdate, ProbeDetails, Probed, Problems } from './alert-messages.ts';
 import {
   Contact,
@@ -449,6 +449,7 @@ export const Observed = Type.Object({
   retiredKeys: Type.Optional(Type.Array(Name)),
   /** The state of the sender's replicated disks. */
   copies: Type.Optional(Type.Array(ReplicatedCopy)),
+  pacemakerHandlers: Type.Optional(Type.Array(PacemakerHandler)),
   /** The votes that the sender's ring expects, or null if the configuration has at least as many. */
   ringVotes: Type.Optional(Nullable(Count)),
   /** The current digest of the sender's own configuration file. */

@@ -29,7 +29,7 @@ import {
 import { AccessRecord } from '../machines/access-region.ts';
 import { isOnline, NODE_CONDITIONS } from '../machines/node-machine.ts';
 import { AccessHistory } from '../messages/access-summary.ts';
-import { Described, ReplicatedCopy } from '../messages/agent-messages.ts';
+import { Described, PacemakerHandler, ReplicatedCopy } from '../messages/agent-messages.ts';
 import { PROBE_RESULTS, Successor } from '../messages/alert-messages.ts';
 import {
   BlockedResource,
@@ -133,6 +133,8 @@ export const NodeRecord = Type.Object({
   ringVotes: NumOrNull,
   /** The last reported state of its replicated volumes. */
   replicas: ReadonlyList(ReplicatedCopy),
+  /** Absent until the node has checked its DRBD handlers. */
+  pacemakerHandlers: Type.Optional(ReadonlyList(PacemakerHandler)),
   /**
    * What is known of the data in those volumes, by DRBD resource name; see `volume-standing.ts`.
    *

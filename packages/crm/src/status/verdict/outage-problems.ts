@@ -184,6 +184,11 @@ function causeOfGap(facts: HealthFacts, problems: readonly ProblemDraft[], gap: 
       includesAll(problem.services ?? [], services) || peers.every(({ name }) => problem.nodes?.includes(name));
     return problems.find((each) => (each.state === 'maintenance' || each.state === 'no-redundancy') && coversAll(each));
   }
+  if (cause === 'handler')
+    return problems.find(
+      ({ code, nodes }) =>
+        code === ('NYX_CLUSTER_HANDLER_NEEDS_PACEMAKER' satisfies NyxErrorCode) && !nodes?.includes(node),
+    );
   if (cause === 'failures')
     return problems.find(
       ({ kind, nextStep, nodes }) =>

@@ -38,6 +38,7 @@ export function applyObserved(context: ApplyContext, observed: Observed): void {
   if (observed.recoveredAfterMs !== undefined) repeatFailedStops(context, state.clusterMs - observed.recoveredAfterMs);
   if (node && observed.networkFailure !== undefined) noteNetworkState(context, node, observed.networkFailure);
   if (node && observed.copies !== undefined) applyVolumeStates(context, node, observed.copies);
+  if (node && observed.pacemakerHandlers !== undefined) node.pacemakerHandlers = observed.pacemakerHandlers;
   if (node && observed.ringVotes !== undefined) node.ringVotes = observed.ringVotes;
   if (node && observed.keys !== undefined) node.keys = observed.keys;
   if (observed.retiredKeys !== undefined) retireKeys(state, observed.retiredKeys);
