@@ -91,6 +91,7 @@ until crmadmin --dc_lookup --timeout 5s | grep -q nyx-; do sleep 1; done
 pcs cluster cib-push /tmp/cib.xml --config`;
 
 const MAINTENANCE = 'crm_attribute --name maintenance-mode --query --quiet --default false';
+const UNFINISHED = 'NYX_CLUSTER_HANDOVER_UNFINISHED';
 const UNITS = 'echo $(systemctl is-active pacemaker corosync pcsd; systemctl is-enabled pacemaker corosync pcsd)';
 
 const pages = new Share('adoption');
@@ -108,10 +109,10 @@ const converse = (host: SystemdHost, title: string, answers: Readonly<Record<str
       )
       .join(' ')} } | script -qefc '${block(title)}' /tmp/screen`);
 
-/** Starts a handover, and sends it a signal while neither cluster manager is in control. */
-const signalHandover = (host: SystemdHost, signal: string): Promise<string> =>
+/** Starts a handover, and sends it a signal when it prints `text`. By default, neither cluster manager is then in control. */
+const signalHandover = (host: SystemdHost, signal: string, text = 'now in maintenance'): Promise<string> =>
   host.must(`rm -f /tmp/adopt; systemd-run --collect --unit=adopt --property=StandardOutput=file:/tmp/adopt nyxctl adopt
-    until grep -qs 'now in maintenance' /tmp/adopt; do sleep 0.05; done; systemctl kill --signal=${signal} adopt`);
+    until grep -qs '${text}' /tmp/adopt; do sleep 0.05; done; systemctl kill --signal=${signal} adopt`);
 
 const outputOfHandover = (host: SystemdHost): Promise<string> =>
   host.must('while systemctl --quiet is-active adopt; do sleep 0.5; done; cat /tmp/adopt');
@@ -142,6 +143,14 @@ describe.skipIf(!canMakeNodes || reason !== null)('the migration guide', { timeo
       : 'active active active enabled enabled enabled';
     expect(await onBoth(UNITS)).toEqual([units, units]);
     await first.until(`curl -fsSk https://nyx-secondary:${isNyx ? 2224 : 2225}/healthz`);
+    for (const host of site().hosts) {
+      // Some machines deny real-time scheduling to their containers.
+      const policy = isNyx && (await host.run('chrt --rr 1 true')).status === 0 ? 'SCHED_RR' : 'SCHED_OTHER';
+      await host.until(`chrt --pid $(systemctl show --value --property=MainPID nyxd) | grep ${policy}`);
+    }
+    await untilStatus(first, 'no unfinished handover', ({ verdict }) =>
+      verdict.problems.every(({ code }) => code !== UNFINISHED),
+    );
     if (!isNyx) expect(await first.must(MAINTENANCE)).toBe('false');
   }
 
@@ -201,12 +210,15 @@ describe.skipIf(!canMakeNodes || reason !== null)('the migration guide', { timeo
     const { first, hosts } = site();
     const holder = await untilServed(site());
     const idle = hosts.find((host) => host !== holder)?.name;
-    expect((await first.run(`nyxctl standby ${idle}`)).stdout).toContain('is now in standby');
+    expect((await first.run(`nyxctl standby ${holder.name}`)).stderr).toContain('only observes');
+    await first.must(`pcs node standby ${idle} && crm_resource --wait`);
     expect(await first.run('nyxctl adopt')).toMatchObject({
       status: 4,
-      stderr: expect.stringContaining('is in standby in Nyx'),
+      stderr: expect.stringMatching(/nyxctl\s+standby/),
     });
-    await first.must(`nyxctl unstandby ${idle}`);
+    await first.must(
+      `nyxctl standby ${idle} && pcs node unstandby ${idle} && crm_resource --wait && nyxctl unstandby ${idle}`,
+    );
     await expectControlBy('Pacemaker');
   });
 
@@ -270,9 +282,14 @@ describe.skipIf(!canMakeNodes || reason !== null)('the migration guide', { timeo
     await signalHandover(first, 'STOP');
     expect((await second.run('nyxctl adopt --undo')).stderr).toContain('Another nyxctl adopt');
     await first.must('systemctl kill --signal=KILL adopt');
-    await second.until('nyxctl status | grep NYX_CLUSTER_HANDOVER_UNFINISHED');
+    await second.until(`nyxctl status | grep ${UNFINISHED}`);
     // Pacemaker does not notice this stop.
     if (hasFaults) await onBoth('crm_resource --resource message --force-stop');
+    await signalHandover(second, 'KILL', 'has taken over');
+    await first.until(`nyxctl status | grep ${UNFINISHED}`);
+    const { stdout: advice } = await first.run('nyxctl doctor');
+    expect(advice).toMatch(/nyxctl\s+adopt/);
+    expect(advice).not.toMatch(/disable.*corosync/);
     await type(second, 'on either node, to hand over');
     await expectControlBy('Nyx');
   });

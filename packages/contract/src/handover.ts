@@ -2,6 +2,9 @@
 import { type Static, Type } from 'typebox';
 import { Closed, Nullable } from './schema-vocabulary.ts';
 
+/** The process group of the running `nyxctl adopt` commands. */
+export const HANDOVER_LOCK = 'nyx.handover-lock';
+
 /** A request names only a step. Each host derives the units, files and contents itself. */
 export const HostStepRequest = Closed({
   step: Type.Enum([
@@ -11,6 +14,7 @@ export const HostStepRequest = Closed({
     'set-drbd-fencing',
     'stop-pacemaker',
     'stop-corosync',
+    'end-handover',
     'start-pacemaker',
     'restore-files',
     'end-undo',

@@ -37,6 +37,8 @@ export const managerStateIn = (stateDirectory: string): string => join(stateDire
 export const ringStateIn = (stateDirectory: string): string => join(stateDirectory, 'ring');
 /** Returns the file that says which node the state belongs to. */
 export const nodeNameIn = (stateDirectory: string): string => join(stateDirectory, 'node-name');
+/** Returns the file that exists from the first step of a handover from Pacemaker until its rollback. */
+export const undoRecordIn = (stateDirectory: string): string => join(stateDirectory, 'handover', 'undo.json');
 export const isBootstrapped = (stateDirectory: string): boolean =>
   existsSync(join(managerStateIn(stateDirectory), 'state.log'));
 

@@ -5,7 +5,6 @@ import { type RingOptions, type SupervisionReport, startRing, type WatchdogHost 
 import type { DaemonOptions } from './command-line.ts';
 import { awaitShutdown } from './graceful-shutdown.ts';
 import { keepMappedFilesLocked } from './kernel/memory-lock.ts';
-import { setRealtime } from './kernel/realtime.ts';
 import { openServiceNotification } from './kernel/service-notification.ts';
 import { openSocketOptions } from './kernel/socket-options.ts';
 import { openWatchdogHost } from './kernel/watchdog-device.ts';
@@ -14,6 +13,7 @@ import { Operator } from './operator/operator.ts';
 import { type LocalFiles, ringNodes } from './operator/reload.ts';
 import { BlackBox } from './report/black-box.ts';
 import { serveReports } from './report/collector-starter.ts';
+import { followPriority } from './ring-priority.ts';
 import { ServiceNotices } from './service-notices.ts';
 import { MANAGER_SUPERVISION_NAME, type ManagerChild, superviseManager } from './supervision/manager-child.ts';
 import { findStarter } from './supervision/program-starter.ts';
@@ -29,14 +29,6 @@ export interface RingProcessOptions {
   readonly commandLine: readonly string[];
   readonly log: Log;
 }
-
-/** A low real-time priority: above all normal processes, below other real-time tasks on the host. */
-const REALTIME_PRIORITY = 2;
-/**
- * How long the real-time ring process may use the CPU without blocking before it gets SIGXCPU. A healthy process never
- * reaches this limit.
- */
-const REALTIME_LIMIT_MS = 2000;
 
 const LOCK_INTERVAL_MS = 10_000;
 /** On a slow disk the lock completes in the background, because the peers wait only briefly for a restarted ring. */
@@ -61,7 +53,7 @@ export async function runRing(parts: RingProcessOptions): Promise<number> {
   const socketOptions = await openSocketOptions();
   if (!socketOptions.isAvailable) log.log('warn', socketOptions.reason);
   await within(keepMappedFilesLocked(log, LOCK_INTERVAL_MS), LOCK_WAIT_MS);
-  const realtime = await realtimeOf(log);
+  const realtime = await followPriority(parts.options.stateDirectory, parts, log);
   let manager: ManagerChild | null = null;
   const onSupervision = (event: SupervisionReport): void => {
     if (event.type !== 'missed' || event.name !== MANAGER_SUPERVISION_NAME || manager === null) return;
@@ -73,8 +65,11 @@ export async function runRing(parts: RingProcessOptions): Promise<number> {
   const blackBox = new BlackBox(parts.options.stateDirectory);
   process.on('exit', () => blackBox.flushAtExit());
   const ring = await startRing({
-    ...ringOptions(parts, realtime, await openWatchdogHost(parts.options.runDirectory, service.isAvailable)),
+    ...ringOptions(parts, await openWatchdogHost(parts.options.runDirectory, service.isAvailable)),
     ...(socketOptions.isAvailable && { socketOptions: socketOptions.port }),
+    get realtime() {
+      return realtime();
+    },
     operator: operator.actions,
     manager: () =>
       manager?.view ?? { state: 'restarting', restarts: 0, reason: 'the manager has not been started yet' },
@@ -82,7 +77,7 @@ export async function runRing(parts: RingProcessOptions): Promise<number> {
     findStarter: (processId) => findStarter(processId, parts.options.configurationFile, log),
     onStep: (step) => blackBox.record(step),
   });
-  log.log('info', 'the ring is up', { socket: ring.socketPath, realtime: realtime.reason });
+  log.log('info', 'the ring is up', { socket: ring.socketPath, realtime: realtime().reason });
   operator.attach(ring);
   const reports = new AbortController();
   serveReports(ring.socketPath, commandLine, reports.signal, log).catch((error: unknown) =>
@@ -104,23 +99,10 @@ export async function runRing(parts: RingProcessOptions): Promise<number> {
   return EXIT_STATUS[how];
 }
 
-async function realtimeOf(log: Log): Promise<RingOptions['realtime']> {
-  const outcome = await setRealtime({ pid: process.pid, priority: REALTIME_PRIORITY, limitMs: REALTIME_LIMIT_MS });
-  if (!outcome.isAvailable) {
-    log.log('warn', outcome.reason);
-    return { active: false, reason: outcome.reason };
-  }
-  process.on('SIGXCPU', () =>
-    log.log('error', 'the ring process exceeded its real-time CPU limit', { limitMs: REALTIME_LIMIT_MS }),
-  );
-  return { active: true, reason: `SCHED_RR, priority ${outcome.port.priority}` };
-}
-
 function ringOptions(
   { options, settings, keys, log }: RingProcessOptions,
-  realtime: RingOptions['realtime'],
   watchdogHost: WatchdogHost,
-): Omit<RingOptions, 'manager' | 'onSupervision'> {
+): Omit<RingOptions, 'manager' | 'onSupervision' | 'realtime'> {
   return {
     cluster: settings.cluster,
     self: settings.self,
@@ -138,6 +120,5 @@ function ringOptions(
     stateDirectory: ringStateIn(options.stateDirectory),
     runDirectory: options.runDirectory,
     log,
-    realtime,
   };
 }

@@ -237,6 +237,16 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
     cluster.beta.units?.push({ unit: 'pacemaker.service', isEnabled: true, isActive: true });
     cluster.beta.drbdHandlers.push({ path: '/etc/drbd.d/r0.res', handler: 'crm-fence-peer.sh' });
   },
+  'handover-unfinished': (cluster) => {
+    cluster.beta.units?.push({ unit: 'corosync.service', isEnabled: true, isActive: true });
+    cluster.warnings = [
+      {
+        code: 'NYX_CLUSTER_HANDOVER_UNFINISHED',
+        message: 'a handover has not finished',
+        remedy: 'Run nyxctl adopt again.',
+      },
+    ];
+  },
   'nyx-not-enabled': ({ alpha }) => {
     of(alpha.units).isEnabled = false;
   },

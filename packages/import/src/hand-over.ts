@@ -78,7 +78,10 @@ function nodeDifferences(
       if (presence !== 'member') return [`Pacemaker is not running on ${name}`];
       if (seen.state !== 'online' && seen.state !== 'standby') return [`Nyx is not ready on ${seen.name}`];
       if (standby === seen.standby) return [];
-      return [`${name} is in standby in ${standby ? 'Pacemaker but not in Nyx' : 'Nyx but not in Pacemaker'}`];
+      const [where, command] = standby
+        ? ['Pacemaker but not in Nyx', 'standby']
+        : ['Nyx but not in Pacemaker', 'unstandby'];
+      return [`${name} is in standby in ${where} (to follow Pacemaker, run: nyxctl ${command} ${seen.name})`];
     }),
     ...status.nodes.flatMap(({ name }) => (names.has(name) ? [] : [`${name} is a Nyx node but not a Pacemaker node`])),
   ];

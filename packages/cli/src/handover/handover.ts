@@ -5,7 +5,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { ApiClient } from '@nyx/api/client';
 import { readConfiguration, replicatedDisks } from '@nyx/config';
-import type { HostState, HostStep } from '@nyx/contract';
+import { HANDOVER_LOCK, type HostState, type HostStep } from '@nyx/contract';
 import { listed, NyxError, within } from '@nyx/foundation';
 import { handOverObstacles, isInMaintenance } from '@nyx/import';
 import type { GroupHandle } from '@nyx/membership/client';
@@ -68,7 +68,7 @@ export async function exclusively<Value>(
   };
   if (lock.members > 0) return ifAlone();
   return context.withRing(async (ring) => {
-    const { events } = await ring.join('nyx.handover-lock');
+    const { events } = await ring.join(HANDOVER_LOCK);
     await within(new Promise<void>((resolve) => void followLock(handover, events, resolve)), timeoutMs);
     return ifAlone();
   });

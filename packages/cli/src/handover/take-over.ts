@@ -242,6 +242,7 @@ async function performSteps(
     await editDrbd(handover, setsFencing);
   }
   await retirePacemaker(handover);
+  await onAllHosts(handover, 'end-handover');
   return EXIT.done;
 }
 

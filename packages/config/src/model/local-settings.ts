@@ -7,6 +7,7 @@ import type { LocalPart } from './local-differences.ts';
 export interface LocalSettings extends LocalPart {
   /** This node's name, one of {@link nodes}. */
   readonly self: NodeName;
+  readonly isObserving: boolean;
   /**
    * The settings that must be equal on all nodes and can change only with a restart, by configuration key. A manager
    * rejects a peer whose values differ, and names the keys. The ring compares the reloadable settings itself.
@@ -20,5 +21,19 @@ export function settingsOfNode(configuration: ClusterConfiguration, node: string
   if (!self) return null;
   const { cluster, nodes, keyFile, linkPolicy, multicast, ports, timing, quorum, watchdog } = configuration;
   const shared = { cluster, 'self-fencing': String(watchdog?.selfFencing ?? false) };
-  return { cluster, self: self.name, nodes, keyFile, linkPolicy, multicast, ports, timing, quorum, watchdog, shared };
+  const isObserving = configuration.observing !== undefined;
+  return {
+    cluster,
+    self: self.name,
+    nodes,
+    keyFile,
+    linkPolicy,
+    multicast,
+    ports,
+    timing,
+    quorum,
+    watchdog,
+    shared,
+    isObserving,
+  };
 }

@@ -53,6 +53,10 @@ export function resourceWait(
   if (returning) return { why: phrase('on-returning-node', { node: returning.name }) };
   const placed = primitiveOf(configuration, resource);
   const names = placed ? namesInState(configuration, placed) : [resource];
+  const unobserved =
+    configuration.observing &&
+    state.nodes.find((node) => !isOnline(node) && limitedRoleOn(state, configuration, names, node.name) !== null);
+  if (unobserved) return { why: phrase('on-unobserved-node', { node: unobserved.name }) };
   for (const node of state.nodes) {
     if (node.condition !== 'lost' || !configuration.fencing.enabled) continue;
     const role = limitedRoleOn(state, configuration, names, node.name);

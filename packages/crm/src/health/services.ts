@@ -569,7 +569,12 @@ function outageCause({ state, configuration }: ServiceView, absence: Absence): O
     const wait = peerWaitOf({ state, configuration }, peer);
     if (wait === 'witness' || (wait && peer === lost)) return { type: `awaits-${wait}`, node: peer.name };
   }
-  if (lost) return { type: 'node-lost', node: lost.name, awaitsFencing: configuration.fencing.enabled };
+  if (lost)
+    return {
+      type: 'node-lost',
+      node: lost.name,
+      awaitsFencing: configuration.fencing.enabled && !configuration.observing,
+    };
   const failure = unrecoveredFailure(state, absence);
   if (failure) {
     const { node, operation, reason } = failure;

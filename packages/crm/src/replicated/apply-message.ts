@@ -272,7 +272,7 @@ const HANDLERS: { readonly [Type in Handled]: Handler<MessageOf<Type>> } = {
 export function applyCommand(context: ApplyContext, message: CommandMessage): void {
   // The sender may wait for the event that ends the current transition.
   context.state.transition.isAttempt = false;
-  const refusal = observerRefusal(context.configuration, message.command);
+  const refusal = observerRefusal(context.state, context.configuration, message.command);
   if (refusal) refuseCommand(context, message.commandId, refusal);
   else if (changesNothing(context, message.command)) acceptUnchanged(context, message.commandId);
   else COMMANDS[message.command.type](context, message as never);

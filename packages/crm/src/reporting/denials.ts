@@ -48,3 +48,7 @@ export function denialRefusal(denial: Denial, lost: Names, isFencingSuspended: b
     remedy: t`Fence it with: nyxctl node fence ${peer} --confirm=${peer}. A change that makes any resource managed again also fences it.`,
   };
 }
+
+/** The advice of an observer that lacks a node. Pacemaker recovers the resources, so `recover` would not help. */
+export const observerRemedy = (): string =>
+  t`Start Nyx on every node. If a handover was interrupted and a node has died, run: nyxctl adopt --undo`;

@@ -253,6 +253,11 @@ const REFUSALS = {
     message: t`Nyx only observes the resources of Pacemaker`,
     remedy: t`To hand the resources over to Nyx, run: nyxctl adopt`,
   }),
+  'observed-node-busy': ({ node }: With<'node'>) => ({
+    code: 'NYX_CLUSTER_NOT_MANAGED',
+    message: t`Nyx only observes the resources of Pacemaker, and cannot move them off ${node}`,
+    remedy: t`Put ${node} in standby in Pacemaker first. To hand the resources over to Nyx instead, run: nyxctl adopt`,
+  }),
   'observing-edited': () => ({
     code: 'NYX_CLUSTER_NOT_MANAGED',
     message: t`the key observing cannot be added or removed by an edit, because only one cluster manager may be in control`,

@@ -62,6 +62,7 @@ export const RESOURCE_PHRASES = {
     // The verdict shows the error of the fencing once, for all resources.
     return hasFailed ? t`${lost}. If ${node} is powered off, run: nyxctl recover` : lost;
   },
+  'on-unobserved-node': ({ node }: With<'node'>) => t`Nyx cannot observe it on ${node}`,
   'on-absent-node': ({ role, node, condition }: With<'role' | 'node'> & { condition: keyof typeof ABSENCE_TEXT }) =>
     ABSENCE_TEXT[condition](mayBeOn(role, node)),
   'probe-after-migration': ({ nodes }: { nodes: Names }) =>

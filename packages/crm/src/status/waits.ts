@@ -103,7 +103,7 @@ export function describeNodeWait(input: StatusInput, name: string, record: NodeR
     const wholeSecondsMs = 1000 * Math.floor(absenceTimeoutMs('manager-gone', input.configuration) / 1000);
     return t`the cluster manager on ${name} has ${durationInWords(wholeSecondsMs)} to come back; after that, ${describeOverdue(input, name)}`;
   }
-  const left = record.condition === 'left' ? mayRunOn(input.state, name) : [];
+  const left = record.condition === 'left' && !input.configuration?.observing ? mayRunOn(input.state, name) : [];
   if (left.length > 0)
     return t`${name} left the cluster and may still be running ${listed(left)}, which blocks a start on any other node`;
   if (record.condition === 'pending')

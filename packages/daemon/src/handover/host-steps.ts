@@ -7,7 +7,7 @@
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { readdir, readFile, rm, stat } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { type ClusterConfiguration, replicatedDisks } from '@nyx/config';
 import type { HostState, HostStep } from '@nyx/contract';
@@ -15,6 +15,7 @@ import { assertNever } from '@nyx/foundation';
 import { ensureOwnDirectory, replaceFile, trustedRealPath } from '@nyx/foundation/files';
 import { type Static, Type } from 'typebox';
 import { Parse } from 'typebox/value';
+import { undoRecordIn } from '../local-configuration.ts';
 import { type DrbdFiles, isUnderstood, NYX_HANDLER, policyOf, withNyxHandler, withSafePolicy } from './drbd-edits.ts';
 import { doubtfulHandlers, readDrbdFiles } from './drbd-handlers.ts';
 
@@ -30,6 +31,8 @@ const PROGRAM_LIMIT_MS = 120_000;
 
 const UndoRecord = Type.Object({
   format: Type.Literal(1),
+  /** The handover has done its last step, and no rollback has begun. */
+  isFinished: Type.Boolean(),
   enabled: Type.Array(Type.String()),
   active: Type.Array(Type.String()),
   /** The texts that Nyx has written to each file. Any other text is an administrator's, and is never overwritten. */
@@ -117,16 +120,17 @@ export class HostSteps {
   readonly #volumes: readonly string[];
 
   constructor(stateDirectory: string, configuration: ClusterConfiguration) {
-    this.#directory = join(stateDirectory, 'handover');
-    this.#recordFile = join(this.#directory, 'undo.json');
+    this.#recordFile = undoRecordIn(stateDirectory);
+    this.#directory = dirname(this.#recordFile);
     this.#configuration = configuration;
     this.#isObserving = configuration.observing !== undefined;
     this.#volumes = replicatedDisks(configuration).map(({ name }) => name);
   }
 
-  /** For an observer, this means that Pacemaker may be in maintenance mode, or that DRBD has Nyx's handlers. */
-  async hasBegun(): Promise<boolean> {
-    return (await stat(this.#recordFile).catch(() => null)) !== null;
+  /** Whether a handover or its rollback has begun and not ended. Rejects if the record cannot be read. */
+  async isUnfinished(): Promise<boolean> {
+    const record = await this.#read();
+    return record !== null && (this.#isObserving || !record.isFinished);
   }
 
   async inspect(): Promise<HostState> {
@@ -158,7 +162,8 @@ export class HostSteps {
     const needsObserver = step === 'begin' || step === 'restore-files' || step === 'end-undo';
     if (needsObserver && !this.#isObserving) throw new Error('Nyx manages the resources');
     const record = await this.#read();
-    if (step === 'begin') return this.#save(record ?? { format: 1, ...(await readUnits()), written: {}, policies: [] });
+    if (step === 'begin')
+      return this.#save({ format: 1, ...(await readUnits()), written: {}, policies: [], ...record, isFinished: false });
     if (record === null) {
       if (this.#isObserving && (needsObserver || step === 'start-pacemaker')) return;
       throw new Error('no handover has begun on this host');
@@ -173,6 +178,8 @@ export class HostSteps {
         return saveMaintenanceMode();
       case 'stop-corosync':
         return this.#retire([COROSYNC, ...PCSD]);
+      case 'end-handover':
+        return this.#save({ ...record, isFinished: true });
       case 'start-pacemaker':
         return this.#startPacemaker(record);
       case 'restore-files': {
@@ -267,6 +274,7 @@ export class HostSteps {
     const isStopped = (await readPacemaker()).pacemaker === 'stopped';
     if (isStopped && !this.#isObserving && !(await isInMaintenance(SAVED_CIB)))
       throw new Error(`Pacemaker is not installed, or ${SAVED_CIB} does not have maintenance-mode=true`);
+    await this.#save({ ...record, isFinished: false });
     await restoreUnits({ ...record, active: [COROSYNC, PACEMAKER] }, [COROSYNC, PACEMAKER]);
   }
 }

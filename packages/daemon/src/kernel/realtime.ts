@@ -55,3 +55,8 @@ export async function setRealtime({
     return unavailable(`cannot enable real-time scheduling: ${refusal('chrt', error)}; ${CONSEQUENCE}`);
   }
 }
+
+/** Returns every thread of the process to normal scheduling. Rejects if that fails. */
+export async function endRealtime(pid: number): Promise<void> {
+  await run('chrt', ['--other', '--all-tasks', '--pid', '0', String(pid)]);
+}

@@ -59,6 +59,7 @@ function settingsOf(index: number, links: readonly number[], keyFile: string): L
     quorum: { twoNode: false, waitForAll: false },
     watchdog: null,
     shared: {},
+    isObserving: false,
   };
 }
 

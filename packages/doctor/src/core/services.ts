@@ -1,5 +1,5 @@
 import { listed, listedInFull, t } from '@nyx/foundation';
-import type { Examined, ExaminedHost, FindingKind, Occurrence } from './finding-kind.ts';
+import { type Examined, type ExaminedHost, type FindingKind, fromStatus, type Occurrence } from './finding-kind.ts';
 
 export const NYX_UNIT = 'nyxd.service';
 
@@ -10,12 +10,15 @@ const CONFLICTING_UNITS = [...PACEMAKER_UNITS, 'heartbeat.service', 'keepalived.
 /** The systemd units whose state each host reports. */
 export const EXAMINED_UNITS: readonly string[] = [NYX_UNIT, ...CONFLICTING_UNITS];
 
+const UNFINISHED = 'NYX_CLUSTER_HANDOVER_UNFINISHED';
+
 const conflictingUnits = (
-  { hosts, configuration }: Examined,
+  { hosts, configuration, problems = [] }: Examined,
   isMeant: (unit: { isEnabled: boolean; isActive: boolean }) => boolean,
 ) =>
   hosts.flatMap(({ node, facts }) => {
-    const expected = configuration?.observing ? PACEMAKER_UNITS : [];
+    const isLeftToHandover = configuration?.observing || problems.some(({ code }) => code === UNFINISHED);
+    const expected = isLeftToHandover ? PACEMAKER_UNITS : [];
     const units = (facts.units ?? []).filter(
       (each) => CONFLICTING_UNITS.includes(each.unit) && !expected.includes(each.unit) && isMeant(each),
     );
@@ -227,6 +230,7 @@ export const SERVICES = {
   'other-manager-runs': conflictingUnitRuns,
   'other-manager-enabled': conflictingUnitEnabled,
   'only-observing': onlyObserving,
+  'handover-unfinished': fromStatus(UNFINISHED),
   'nyx-not-enabled': nyxNotEnabled,
   'ordering-cycle': orderingCycle,
   'version-differs': versionDiffers,

@@ -65,7 +65,7 @@ export interface RingOptions {
   /** Path of the client socket. Defaults to `ring.sock` in {@link runDirectory}. */
   readonly socketPath?: string;
   readonly log: Log;
-  /** Whether the process has real-time priority. Only shown in the status. */
+  /** Whether the process has real-time priority. Read for each status request. */
   readonly realtime: RingStatus['realtime'];
   /** Without these, a host on any network can flood a link or keep the process busy. */
   readonly socketOptions?: SocketOptions;

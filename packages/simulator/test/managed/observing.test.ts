@@ -1,6 +1,7 @@
 /** Tests a cluster that only observes resources which another cluster manager starts and stops. */
 import { type ClusterCommand, cachingEnvironment, dryRunCommand } from '@nyx/crm/core';
-import { expect, it } from 'vitest';
+import { defaultRemedy } from '@nyx/foundation';
+import { expect, it, vi } from 'vitest';
 import { document, GROUP } from './documents.ts';
 import { Scene } from './scene.ts';
 
@@ -13,8 +14,8 @@ function runOn(cluster: Scene, node: string): void {
   for (const resource of GROUP) cluster.host(node).agents?.startByHand(resource);
 }
 
-function observer(text = document()): Scene {
-  const cluster = new Scene({ document: text + OBSERVING });
+function observer(text = document(), nodeCount = 2): Scene {
+  const cluster = new Scene({ document: text + OBSERVING, nodeCount });
   cluster.boot();
   runOn(cluster, 'node-1');
   cluster.settle();
@@ -67,6 +68,8 @@ it('refuses every command that would act, and an edit that ends or begins observ
   const commands: readonly ClusterCommand[] = [
     edit(document()),
     { type: 'stop', resource: 'web' },
+    { type: 'standby', nodes: ['node-1'], stopServices: false },
+    { type: 'standby', nodes: 'all', stopServices: true },
     { type: 'fence', node: 'node-1', confirm: 'node-1' },
   ];
   for (const command of commands) expect(cluster.ask('node-2', command).refusal?.remedy).toContain('nyxctl adopt');
@@ -74,15 +77,109 @@ it('refuses every command that would act, and an edit that ends or begins observ
   expect(cluster.ask('node-2', edit(document() + OBSERVING)).refusal?.remedy).toContain('--undo');
 });
 
-it('restarts nothing at the handover for a parameter that changed while it observed', () => {
+it("mirrors Pacemaker's standby of a node that runs nothing", () => {
+  expect(observer().ask('node-1', { type: 'standby', nodes: ['node-2'], stopServices: false }).refusal).toBeUndefined();
+});
+
+function perform(cluster: Scene, command: ClusterCommand): void {
+  expect(cluster.ask('node-2', command).refusal).toBeUndefined();
+  cluster.settle();
+}
+
+const CLEANUP = { type: 'cleanup', resource: null, node: null } as const;
+const CHANGED = document().replace('web: { ', 'web: { parameters-on: { node-1: { port: "81" } }, ');
+
+function leave(cluster: Scene): void {
+  cluster.submit('node-1', { type: 'leave', stopServices: true });
+  cluster.runFor(10_000);
+  cluster.kill('node-1');
+}
+
+function reboot(cluster: Scene): void {
+  cluster.boot('node-1');
+  runOn(cluster, 'node-1');
+  cluster.runFor(30_000);
+}
+
+it.each<[string, string, (cluster: Scene) => void]>([
+  ['an edit', CHANGED, (cluster) => perform(cluster, edit(CHANGED + OBSERVING))],
+  [
+    'an edit while the node was away',
+    CHANGED,
+    (cluster) => {
+      cluster.restartManager('node-1', 10_000);
+      cluster.runFor(1000);
+      cluster.submit('node-2', edit(CHANGED + OBSERVING));
+      cluster.runFor(30_000);
+    },
+  ],
+  [
+    'a start between a probe and the first monitor',
+    document(),
+    (cluster) => {
+      const { agents } = cluster.host('node-1');
+      const schedule = agents?.schedule.bind(agents);
+      vi.spyOn(agents ?? expect.unreachable(), 'schedule').mockImplementation((operation) => {
+        if (operation.resource === 'web') agents?.startByHand('web');
+        schedule?.(operation);
+      });
+      cluster.crash('web');
+      cluster.runFor(30_000);
+    },
+  ],
+  [
+    'a power cut',
+    document(),
+    (cluster) => {
+      cluster.kill('node-1');
+      cluster.runFor(60_000);
+      reboot(cluster);
+    },
+  ],
+  [
+    'a reboot',
+    document(),
+    (cluster) => {
+      leave(cluster);
+      reboot(cluster);
+    },
+  ],
+])('restarts nothing at the handover after %s, and then fails over', (_, text, happen) => {
   const cluster = observer();
-  const changed = document().replace('web: { ', 'web: { parameters-on: { node-1: { port: "81" } }, ');
-  expect(changed).not.toBe(document());
-  for (const command of [edit(changed + OBSERVING), handover(changed)]) {
-    expect(cluster.ask('node-2', command).refusal).toBeUndefined();
-    cluster.settle();
-  }
+  happen(cluster);
+  for (const command of [CLEANUP, handover(text)]) perform(cluster, command);
   expect(actionsOf(cluster)).toEqual([]);
   cluster.kill('node-1');
   cluster.runUntil(() => cluster.placeOf('web') === 'node-2');
+});
+
+it('forgets the promotion score of an instance whose role Pacemaker has changed', () => {
+  const cluster = observer();
+  const score = { scope: 'transient', owner: 'node-1', name: 'master-web' } as const;
+  cluster.write('node-1', { ...score, value: '100', delayMs: null });
+  expect(cluster.read('node-2', score)).toBe('100');
+  cluster.crash('web');
+  cluster.runFor(30_000);
+  expect(cluster.read('node-2', score)).toBeNull();
+});
+
+it.each<[string, number, (cluster: Scene) => void]>([
+  ['its peer has shut down', 2, leave],
+  ['its peer has lost power', 2, (cluster) => cluster.kill('node-1')],
+  ['it has no quorum', 3, (cluster) => cluster.kill('node-1', 'node-3')],
+  [
+    'it has booted alone',
+    2,
+    (cluster) => {
+      cluster.kill('node-1', 'node-2');
+      cluster.boot('node-2');
+    },
+  ],
+])('does not advise recover when %s', (_, nodeCount, happen) => {
+  const cluster = observer(document('', nodeCount), nodeCount);
+  happen(cluster);
+  cluster.runFor(90_000);
+  const { refusal } = cluster.ask('node-2', CLEANUP);
+  const remedy = refusal && (refusal.remedy ?? defaultRemedy(refusal.code));
+  expect(JSON.stringify([cluster.core('node-2').status(), remedy]).match(/.{200}(nyxctl |")recover\b/g)).toBeNull();
 });

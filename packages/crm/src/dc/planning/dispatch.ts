@@ -99,7 +99,8 @@ function operationOf(input: DispatchInput, action: GraphAction): DispatchedOpera
   const start = startParametersOf(instance) ?? instance?.mayHaveReceived ?? null;
   const configured = asConfigured(placed.primitive, action);
   const isOther = start !== null && !(start.agent === configured.agent && start.digest === configured.digest);
-  const asStarted = action.kind === 'probe' && isOther;
+  // An observer has started nothing, and Pacemaker restarts a resource whose definition changes.
+  const asStarted = action.kind === 'probe' && isOther && !input.configuration.observing;
   const definition = start && (asStarted || KINDS_AS_STARTED.has(action.kind)) ? start : configured;
   const isAttempt = action.kind === 'start' && isRetried(input.state, resource);
   return {

@@ -5,7 +5,7 @@
 
 import { type ClusterConfiguration, weakRequirementOf } from '@nyx/config';
 import { assertNever } from '@nyx/foundation';
-import { type Denial, denialRefusal } from '../../reporting/denials.ts';
+import { type Denial, denialRefusal, observerRemedy } from '../../reporting/denials.ts';
 import type { Refusal } from '../../reporting/refusals.ts';
 import type { PartitionRole } from '../agreement/primary-component.ts';
 import { isMember } from '../machines/node-machine.ts';
@@ -113,5 +113,6 @@ export function commitRefusal(partition: Partition): Refusal | null {
   if (denial === null) return null;
   const { state, configuration } = partition;
   const isSuspended = configuration !== null && !configuration.observing && !mayTakeOver(state, configuration);
-  return denialRefusal(denial, lostNames(state), isSuspended);
+  const refusal = denialRefusal(denial, lostNames(state), isSuspended);
+  return configuration?.observing ? { ...refusal, remedy: observerRemedy() } : refusal;
 }

@@ -1,6 +1,7 @@
 /** Adapts the problems to a cluster that Pacemaker manages, where the usual advice would be useless or harmful. */
 import { nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
 import { t } from '@nyx/foundation';
+import { observerRemedy } from '../../reporting/denials.ts';
 import type { HealthFacts } from './health-facts.ts';
 
 const OF_RESOURCES: readonly ProblemDraft['kind'][] = ['outage', 'probe', 'resource', 'stop', 'failure'];
@@ -9,13 +10,7 @@ const OF_NODES: readonly ProblemDraft['kind'][] = ['quorum', 'fencing', 'node'];
 function adapted(draft: ProblemDraft): ProblemDraft {
   if (OF_RESOURCES.includes(draft.kind))
     return { ...draft, nextStep: nextStepOf(t`Check the resources in Pacemaker: crm_mon -1`) };
-  if (OF_NODES.includes(draft.kind))
-    return {
-      ...draft,
-      nextStep: nextStepOf(
-        t`Start Nyx on every node. If a handover was interrupted and a node has died, run: nyxctl adopt --undo`,
-      ),
-    };
+  if (OF_NODES.includes(draft.kind)) return { ...draft, details: [], nextStep: nextStepOf(observerRemedy()) };
   return draft;
 }
 
@@ -23,8 +18,9 @@ export function whileObserving(
   { status, services }: HealthFacts,
   drafts: readonly ProblemDraft[],
 ): readonly ProblemDraft[] {
-  // The hosts withdraw this problem a moment after the handover, when it would already cause an alert.
-  if (!status.observing) return drafts.filter(({ code }) => code !== 'NYX_CLUSTER_HANDOVER_UNFINISHED');
+  // The hosts withdraw the critical form of this problem a moment after the handover, when it would already cause an alert.
+  if (!status.observing)
+    return drafts.filter(({ code, severity }) => code !== 'NYX_CLUSTER_HANDOVER_UNFINISHED' || severity !== 'critical');
   return [
     ...drafts.map(adapted),
     {

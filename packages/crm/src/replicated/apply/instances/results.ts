@@ -9,6 +9,7 @@ import type { Report, Result } from '../../messages/messages.ts';
 import { recordArrival, recordBookmark, recordResult, writeEntry, writeTrigger } from '../../reporting/record.ts';
 import { noteNotified } from '../../rules/post-notifications.ts';
 import { claimObstacle } from '../../rules/unpromotable-volumes.ts';
+import { withChange } from '../../state/agent-attributes.ts';
 import { type ClusterState, findNode, unsettle } from '../../state/cluster-state.ts';
 import { cleanUpInstances } from '../../state/failures.ts';
 import {
@@ -85,6 +86,8 @@ export function finishOperation(context: ApplyContext, operation: OperationInFli
   const isCounted = instance.failures.some(({ latest }) => latest.id === ended.id);
   const isRoutine = isInAttempt(state, operation.resource) && isNothingNew(instance, operation, ended);
   recordEnd(context, instance, ended, isCanceled ? 'none' : isCounted ? 'listed' : blameFor(context, instance));
+  // Pacemaker may have restarted the resource at any time, so an observer relies only on its latest probe.
+  if (context.configuration?.observing && operation.kind === 'probe') instance.startedWith = null;
   updateStartParameters(instance, operation, meaning !== 'failed');
   const multiple = operation.kind === 'probe' ? findMultipleActive(context, ended) : null;
   const hasArrived =
@@ -175,6 +178,9 @@ function followPacemaker(
   { resource, node, operation, intervalMs }: Ended,
 ): void {
   consequences.push({ type: 'cancel-recurring', resource, node, operation, intervalMs });
+  // The agent has withdrawn the score of the former role only in Pacemaker.
+  const score = { scope: 'transient', owner: node, name: `master-${resource}` } as const;
+  state.agentAttributes = withChange(state.agentAttributes, { ...score, value: null, delayMs: 0 });
   cleanUpInstances(state, state.instances);
   unsettle(state);
   writeTrigger(state, writer, { code: 'change-observed', parameters: { resource, node }, node, resource, cause: null });
