@@ -117,6 +117,12 @@ const signalHandover = (host: SystemdHost, signal: string, text = 'now in mainte
 const outputOfHandover = (host: SystemdHost): Promise<string> =>
   host.must('while systemctl --quiet is-active adopt; do sleep 0.5; done; cat /tmp/adopt');
 
+async function untilPriority(host: SystemdHost, isRealtime: boolean): Promise<void> {
+  // Some machines deny real-time scheduling to their containers.
+  const policy = isRealtime && (await host.run('chrt --rr 1 true')).status === 0 ? 'SCHED_RR' : 'SCHED_OTHER';
+  await host.until(`chrt --pid $(systemctl show --value --property=MainPID nyxd) | grep ${policy}`);
+}
+
 async function joinWith(host: SystemdHost, output: string, command: string): Promise<void> {
   expect(output).toContain(command);
   await host.must(`echo '${/^\S{40,}$/m.exec(output)?.[0]}' | ${command}`);
@@ -143,11 +149,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the migration guide', { timeo
       : 'active active active enabled enabled enabled';
     expect(await onBoth(UNITS)).toEqual([units, units]);
     await first.until(`curl -fsSk https://nyx-secondary:${isNyx ? 2224 : 2225}/healthz`);
-    for (const host of site().hosts) {
-      // Some machines deny real-time scheduling to their containers.
-      const policy = isNyx && (await host.run('chrt --rr 1 true')).status === 0 ? 'SCHED_RR' : 'SCHED_OTHER';
-      await host.until(`chrt --pid $(systemctl show --value --property=MainPID nyxd) | grep ${policy}`);
-    }
+    for (const host of site().hosts) await untilPriority(host, isNyx);
     await untilStatus(first, 'no unfinished handover', ({ verdict }) =>
       verdict.problems.every(({ code }) => code !== UNFINISHED),
     );
@@ -159,6 +161,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the migration guide', { timeo
     copyFileSync(currentPackage(), join(shared, 'nyx-cluster_test.deb'));
     for (const host of hosts) host.powerOn();
     for (const host of hosts) await host.until('systemctl is-system-running');
+    expect(await onBoth('findmnt --noheadings --output PROPAGATION /')).toEqual(['shared', 'shared']);
     await onBoth(PREPARE);
     await first.must(CREATE);
     server = await webServer(await untilServed(site()));
@@ -310,6 +313,25 @@ describe.skipIf(!canMakeNodes || reason !== null)('the migration guide', { timeo
       ({ verdict, failures }) =>
         failures.length === 0 && verdict.problems.every(({ code }) => code !== 'NYX_CLUSTER_FILE_DIFFERS'),
     );
+  });
+
+  it('survives a power cut, and restarts nothing when the host returns', async () => {
+    const { first, second, hosts } = site();
+    const holder = await untilServed(site());
+    const survivor = holder === first ? second : first;
+    await holder.powerOff();
+    const successor = await webServer(await untilServed(site(), survivor));
+    holder.powerOn();
+    await holder.until('systemctl is-active nyxd');
+    for (const host of hosts)
+      await untilStatus(
+        host,
+        `${holder.name} ready to take over`,
+        ({ services, failures }) =>
+          failures.length === 0 && services.some(({ takeoverNode }) => takeoverNode === holder.name),
+      );
+    expect(await webServer(await untilServed(site(), survivor))).toBe(successor);
+    for (const host of hosts) await untilPriority(host, true);
   });
 
   it('moves the saved configuration to hosts without a cluster', async () => {

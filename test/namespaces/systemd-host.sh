@@ -66,6 +66,8 @@ ln -s /proc/self/fd "$root/dev/fd"
 cd "$root"
 pivot_root . run/before
 umount -l /run/before
+# systemd does this only outside containers. Every mount is private until here, so none gets a peer on this machine.
+mount --make-rshared /
 exec env -i container=lxc PATH=/usr/sbin:/usr/bin:/sbin:/bin \
   /lib/systemd/systemd --unit=multi-user.target --log-target=journal --show-status=0
 ' "$name" "$disk" "$shared" "$repository" "$base"
