@@ -87,7 +87,7 @@ describe('a minimal configuration', () => {
       quorum: { twoNode: true, waitForAll: true },
       fencing: { enabled: false, devices: [] },
       resources: [],
-      defaults: { stickiness: 100, migrationThreshold: 3, failureTimeoutMs: 3_600_000, operationTimeoutMs: null },
+      defaults: { stickiness: 100, migrationThreshold: 3, failureTimeoutMs: 'default', operationTimeoutMs: null },
     });
   });
 

@@ -37,6 +37,8 @@ export const SLOW_TIMINGS = {
 
 /** The wall-clock time at which a simulation starts, as the rings see it. */
 const RING_EPOCH_MS = Date.UTC(2026, 0, 1);
+/** Without a writable disk, ring numbers need clocks that agree and do not step back. See `docs/internals/protocol/ring.md`. */
+const RING_SKEW_MAX_MS = 3000;
 
 /** Gives the host's ring daemon `next` from its next start on, and tells all managers the resulting detection skew. */
 export function setTiming(cluster: ManagedCluster, host: ManagedHost, next: NodeTiming): void {
@@ -53,10 +55,10 @@ export function setTiming(cluster: ManagedCluster, host: ManagedHost, next: Node
 
 /** Puts each ring daemon's files on its manager's state disk, so that both fail together. Call it before any boot. */
 export function shareStateDisks({ hosts, queue }: ManagedCluster): void {
-  for (const host of hosts) {
-    host.ring.disk.host = {
-      isWritable: () => host.disk.isWritable,
-      epochMs: () => RING_EPOCH_MS + queue.nowMs + host.clockSkewMs,
+  for (const { ring, disk, clockSkewMs } of hosts) {
+    ring.disk.host = {
+      isWritable: () => disk.isWritable,
+      epochMs: () => RING_EPOCH_MS + queue.nowMs + (clockSkewMs % RING_SKEW_MAX_MS),
     };
   }
 }
