@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { readConfiguration } from '@nyx/config';
 import type { Warning } from '@nyx/contract';
-import { keepMessagesAsData, t, translated } from '@nyx/foundation';
+import { defaultRemedy, keepMessagesAsData, t, translated } from '@nyx/foundation';
 import { inLanguage } from '@nyx/foundation/language';
 import { describe, expect, it, onTestFinished, test } from 'vitest';
 import type { HostFacts } from '../src/core/facts.ts';
@@ -242,8 +242,8 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
     cluster.warnings = [
       {
         code: 'NYX_CLUSTER_HANDOVER_UNFINISHED',
-        message: 'a handover has not finished',
-        remedy: 'Run nyxctl adopt again.',
+        message: t`Nyx manages the resources, but a handover or its rollback has not finished`,
+        remedy: defaultRemedy('NYX_CLUSTER_HANDOVER_UNFINISHED'),
       },
     ];
   },
