@@ -26,11 +26,12 @@ function applyStickiness(cluster: Cluster, resource: Resource): void {
     return;
   }
   // Negative stickiness is treated as zero. It does not push the resource off its node.
-  if (!resource.managed || resource.stickiness <= 0 || resource.runningOn.length > 1) return;
+  const stickiness = Math.max(resource.stickiness, cluster.model.isBalancingPaused ? 1 : 0);
+  if (!resource.managed || stickiness <= 0 || resource.runningOn.length > 1) return;
   const node = resource.runningOn[0] ?? justStoppedOn(cluster, resource);
   // In an opt-in cluster, the resource may no longer be allowed on its current node.
   if (!node || !resource.scores.has(node)) return;
-  scoreNode(resource, node, resource.stickiness, 'stickiness', 'resource-stickiness');
+  scoreNode(resource, node, stickiness, 'stickiness', 'resource-stickiness');
 }
 
 function justStoppedOn({ model, nodeByName }: Cluster, { id }: Resource): Node | undefined {

@@ -109,6 +109,8 @@ export interface ClusterModel {
   readonly isObserved?: boolean;
   /** The primitives whose service is tried again at `atMs`, despite its failures. Used only for explanations. */
   readonly retries?: readonly { readonly resource: string; readonly atMs: number }[];
+  /** Every resource has a stickiness of at least 1, so none moves only to even out the nodes. Not in a CIB. */
+  readonly isBalancingPaused?: boolean;
   /** The primitives that are never tried again despite their failures. Used only for explanations. */
   readonly withoutRetry?: readonly string[];
   readonly tickets: readonly TicketModel[];

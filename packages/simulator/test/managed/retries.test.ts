@@ -208,6 +208,16 @@ constraints: [{ colocate: web, with: disk }, { colocate: queue, with: disk }]`);
     repair('queue');
   });
 
+  it('is made although its start would rebalance resources without stickiness, and moves none of them', () => {
+    const others = ['a', 'b', 'c', 'd', 'e', 'f'].map((name) => `  job-${name}: { ${DUMMY} }\n`).join('');
+    const { scene, repair, workIn } = failing(/start web/, {
+      document: document(`${others}defaults: { stickiness: 0 }\n`),
+    });
+    const home = scene.placeOf('disk');
+    expect(new Set(workIn(1))).toEqual(new Set([`start web ${home}`, `stop web ${home}`]));
+    repair();
+  });
+
   it('whose stop fails leaves the resource blocked if its node runs another service', () => {
     const text = document(`  queue: { ${DUMMY} }\nconstraints: [{ locate: queue, prefer: node-2 }]\n`);
     const { scene, fault, workIn } = failing(/start web/, { document: text });

@@ -116,6 +116,7 @@ function tryOut({ model, schedule }: TrialView, attempts: readonly Attempt<Stran
   const waived = new Set(attempts.flatMap(({ instances }) => instances.map(keyOf)));
   return schedule({
     ...model,
+    isBalancingPaused: true,
     failCounts: model.failCounts.map((each) => (waived.has(keyOf(each)) ? { ...each, isWaived: true } : each)),
     history: model.history.map((each) =>
       waived.has(keyOf(each)) && each.operations.some(isHardError) ? { ...each, operations: [] } : each,

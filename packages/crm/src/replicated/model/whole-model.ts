@@ -124,7 +124,8 @@ export function wholeModel(input: ModelInput): ClusterModel {
     restarting: state.transition.restarts.map(({ resource }) => resource),
     ...(configuration.observing && { isObserved: true }),
     ...(state.removal && { retired: state.removal.retired }),
-    ...(state.retries.length > 0 && { retries: retryModels(state, now) }),
+    // Each attempt changes the number of resources on a node, which would move others that have no stickiness.
+    ...(state.retries.length > 0 && { retries: retryModels(state, now), isBalancingPaused: true }),
     withoutRetry: withoutRetry(configuration),
     tickets: ticketModels(state.agentAttributes),
     ...instanceModels(state, configuration, now),
