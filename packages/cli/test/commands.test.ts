@@ -256,7 +256,9 @@ describe('recover', () => {
 
   it('gives up no data without a confirmed peer and consent', async () => {
     const declined = await bed.answer([false], ...LAST_RESORT);
-    expect(declined.stderr.replace(/\s+/g, ' ')).toMatch(/loses any writes.*can erase.*must not boot in isolation/);
+    expect(declined.stderr.replace(/\s+/g, ' ')).toMatch(
+      /loses any writes.*can erase.*must not boot without a connection/,
+    );
     const others = [await bed.ask(...LAST_RESORT), await bed.ask(...LAST_RESORT.slice(0, 2), '--yes')];
     expect([declined, ...others].map(({ code }) => code)).not.toContain(0);
     expect(bed.service.commands).toEqual([]);

@@ -28,7 +28,7 @@ function dataRisks({ seenBy, overrides }: StatusView, resources: readonly string
   return [
     ...losses,
     `When ${peers} reconnects, DRBD can erase those extra writes on its disk too.`,
-    `${peers} must not boot in isolation from ${seenBy}, because it could then run the service a second time.`,
+    `${peers} must not boot without a connection to ${seenBy}, because it could then run the service a second time.`,
   ];
 }
 

@@ -1,17 +1,18 @@
 /** Carries out `use-local-data`, the only command that forces a DRBD disk (decision 0125). */
 
-import { replicatedDisks } from '@nyx/config';
-import type { ClusterCommand, CommandAcceptance } from '@nyx/contract';
+import { type ClusterConfiguration, replicatedDisks } from '@nyx/config';
+import type { ClusterCommand, CommandAcceptance, UnconfirmedNode } from '@nyx/contract';
 import { NyxError, t } from '@nyx/foundation';
 import type { NetworkEvidencePort, ReplicationPort } from '../ports.ts';
 import { localDiskRefusal } from '../replicated/apply/commands/local-data.ts';
 import type { CommandOf } from '../replicated/apply/context.ts';
-import { unconfirmedNode } from '../status/recovery-view.ts';
-import type { StatusInput } from '../status/view-input.ts';
 import { refuseUnlessSilent, withAnswers } from './recovery.ts';
 
 export interface LocalDataParts {
-  readonly input: StatusInput;
+  readonly self: string;
+  readonly configuration: ClusterConfiguration | null;
+  /** The nodes that are not members. */
+  readonly absent: readonly UnconfirmedNode[];
   readonly network: Pick<NetworkEvidencePort, 'answersOf'>;
   readonly replication: Pick<ReplicationPort, 'copies' | 'forcePrimary'>;
   readonly submit: (command: ClusterCommand) => Promise<CommandAcceptance>;
@@ -25,10 +26,8 @@ export async function useLocalData(
   parts: LocalDataParts,
   command: CommandOf<'use-local-data'>,
 ): Promise<CommandAcceptance> {
-  const { input, network, replication, submit } = parts;
-  const absent = input.state.nodes
-    .filter(({ name }) => command.confirm.includes(name) && !input.members.includes(name))
-    .map((node) => unconfirmedNode(input, node));
+  const { self, network, replication, submit } = parts;
+  const absent = parts.absent.filter(({ name }) => command.confirm.includes(name));
   refuseUnlessSilent(
     await withAnswers({ absent, blockedBy: null }, network),
     absent.map(({ name }) => name),
@@ -46,19 +45,21 @@ export async function useLocalData(
   }
   // A demotion here could undo the cluster's own promotion. The probe finds the new role, and the agent sets its score.
   let { seq } = acceptance;
-  for (const resource of command.resources)
-    ({ seq } = await submit({ type: 'cleanup', resource, node: input.self.name }));
+  for (const resource of command.resources) ({ seq } = await submit({ type: 'cleanup', resource, node: self }));
   return { ...acceptance, seq };
 }
 
 /** Queries DRBD, and returns the names of the volumes that are not `UpToDate`. Throws if any volume is unusable. */
-async function disksToForce({ input, replication }: LocalDataParts, resources: readonly string[]): Promise<string[]> {
+async function disksToForce(
+  { self, configuration, replication }: LocalDataParts,
+  resources: readonly string[],
+): Promise<string[]> {
   const copies = await replication.copies();
-  return (input.configuration ? replicatedDisks(input.configuration) : [])
+  return (configuration ? replicatedDisks(configuration) : [])
     .filter(({ resource }) => resources.includes(resource))
     .flatMap(({ resource, name }) => {
       const copy = copies.find((each) => each.name === name);
-      const refusal = localDiskRefusal(resource, input.self.name, copy);
+      const refusal = localDiskRefusal(resource, self, copy);
       if (refusal) throw new NyxError(refusal.code, refusal.message, refusal);
       return copy?.disk === 'UpToDate' ? [] : name;
     });

@@ -51,6 +51,7 @@ import { documentRevisions, type KeptDocument } from '../replicated/state/docume
 import { renderEntry } from '../reporting/catalog.ts';
 import { LocalServices } from '../status/local-services.ts';
 import { monitoringView } from '../status/monitoring-view.ts';
+import { nonMembers } from '../status/recovery-view.ts';
 import { withRecoveryAdvice } from '../status/stranded-volumes.ts';
 import { whatIfQuestion } from '../status/witness-what-if.ts';
 import { type AdmissionHost, admitNode, previewAdmission } from './admit-node.ts';
@@ -557,7 +558,9 @@ class Manager implements RunningManager {
       return this.#commands.submit(step, requester);
     };
     if (command.type !== 'use-local-data') return submit(command);
-    return useLocalData({ ...this.#options, input: this.#core.statusInput(), submit }, command);
+    const input = this.#core.statusInput();
+    const cluster = { self: input.self.name, configuration: input.configuration, absent: nonMembers(input) };
+    return useLocalData({ ...this.#options, ...cluster, submit }, command);
   }
 
   admit(newcomer: JoiningNode, requester: Submitter, replaces?: string): Promise<NodeFiles> {

@@ -46,8 +46,11 @@ export function recoveryView(input: StatusInput, summaries: readonly Summary[]):
   };
 }
 
-/** Returns what this node knows of an absent node, and the addresses at which to probe it. */
-export function unconfirmedNode(input: StatusInput, node: NodeRecord): UnconfirmedNode {
+/** Returns what this node knows of each node that is not a member, with the addresses at which to probe it. */
+export const nonMembers = (input: StatusInput): readonly UnconfirmedNode[] =>
+  input.state.nodes.filter(({ name }) => !input.members.includes(name)).map((node) => unconfirmedNode(input, node));
+
+function unconfirmedNode(input: StatusInput, node: NodeRecord): UnconfirmedNode {
   const { name } = node;
   return {
     name,

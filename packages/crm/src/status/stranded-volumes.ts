@@ -39,7 +39,7 @@ function withDependents({ configuration }: ConfiguredState, primitive: string): 
 }
 
 /** Returns a function that gives the advice for a resource that is, or needs, such a volume, and `null` for any other. */
-export function recoveryAdvisor({ state, configuration }: Cluster): (resource: string) => string | null {
+export function recoveryAdviceIn({ state, configuration }: Cluster): (resource: string) => string | null {
   // Until the cluster has settled, it may still promote a disk that is only `Consistent`.
   if (configuration === null || !state.settled) return () => null;
   const cluster = { state, configuration };
@@ -66,7 +66,7 @@ export function withRecoveryAdvice<Answer extends Pick<WhyAnswer, 'suggestion'>>
   resource: string,
   answer: Answer,
 ): Answer {
-  const advice = recoveryAdvisor(cluster)(resource);
+  const advice = recoveryAdviceIn(cluster)(resource);
   if (advice === null) return answer;
   return { ...answer, suggestion: { instructions: withoutPeriod(advice), command: null, assumption: null } };
 }

@@ -3,6 +3,7 @@ import { readConfiguration } from '@nyx/config';
 import { assert } from '@nyx/foundation';
 import { expect, test } from 'vitest';
 import { useLocalData } from '../../src/io/local-data.ts';
+import { nonMembers } from '../../src/status/recovery-view.ts';
 import type { StatusInput } from '../../src/status/view-input.ts';
 import { document, settledState } from '../core/two-nodes.ts';
 
@@ -26,7 +27,9 @@ async function stepsIn({ disks, connection = 'Connecting', peerAnswer, isRefused
   let queries = 0;
   await useLocalData(
     {
-      input,
+      self: 'alpha',
+      configuration: reading.configuration,
+      absent: nonMembers(input),
       network: { answersOf: async () => peerAnswer ?? null },
       replication: {
         async copies() {

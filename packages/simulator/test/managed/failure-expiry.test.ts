@@ -103,7 +103,7 @@ describe.each([
 describe('the default failure-timeout', () => {
   const NO_RETRY = 'defaults: { retry: false }\n';
 
-  it('starts anew once a retried resource runs steadily, and then allows a failover', () => {
+  it('starts again once a retried resource runs steadily, and then allows a failover', () => {
     const { scene, fault, workIn, failedNodes } = failing(/start web/);
     expect(workIn(5).filter((line) => !line.includes('web'))).toEqual([]);
     fault.pattern = null;

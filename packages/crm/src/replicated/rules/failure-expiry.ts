@@ -104,7 +104,7 @@ export function agingStartIn(view: ConfiguredState): AgingStart {
 }
 
 /**
- * Records the suspensions, and starts the timeout anew where one has ended. Call it only once a recovery has ended: if
+ * Records the suspensions, and starts the timeout again where one has ended. Call it only once a recovery has ended: if
  * every restart counted, a resource that crashes twice an hour could never return to its other node.
  */
 export function followSuspensions(view: ConfiguredState): void {

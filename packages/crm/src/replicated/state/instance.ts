@@ -134,7 +134,7 @@ export const Instance = Type.Object({
   /** The latest result of each operation since the state was last `unknown`. This is the scheduler's input. */
   history: ReadonlyList(HistoryRecord),
   failures: ReadonlyList(InstanceFailure),
-  /** The cluster time at which the default `failure-timeout` last began anew. See `rules/failure-expiry.ts`. */
+  /** The cluster time at which the default `failure-timeout` last began again. See `rules/failure-expiry.ts`. */
   expiryFromMs: Type.Optional(Type.Union([Num, Type.Literal('suspended')])),
   launchFailure: Nullable(LaunchFailure),
   /** While the instance is busy: what to restore if the operation never reaches its agent. */

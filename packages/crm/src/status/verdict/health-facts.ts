@@ -24,7 +24,7 @@ import { listFailures } from '../../replicated/state/failures.ts';
 import type { StoredAcknowledgment } from '../../replicated/state/incidents.ts';
 import { clusterModel } from '../../scheduling/cluster-model.ts';
 import { attemptFor, countdownFor } from '../countdowns.ts';
-import { recoveryAdvisor } from '../stranded-volumes.ts';
+import { recoveryAdviceIn } from '../stranded-volumes.ts';
 import { currentTakeovers, type TakeoverOutlook } from '../takeover-outlook.ts';
 import type { StatusInput } from '../view-input.ts';
 import { warningsOf } from '../warnings.ts';
@@ -129,7 +129,7 @@ export function collectHealthFacts(input: StatusInput, status: HealthFacts['stat
       const own = configuration && primitiveOf(configuration, resource);
       return !own || allowsRetry(configuration, own);
     },
-    recoveryAdviceFor: recoveryAdvisor(input),
+    recoveryAdviceFor: recoveryAdviceIn(input),
     absenceOf: (node) => seqAt(state, `node ${node}`),
     addresses: new Map(
       (configuration ? floatingAddresses(configuration) : []).map(({ resource, address }) => [resource, address]),

@@ -13,7 +13,7 @@ import type { ManagedChecker } from './checker.ts';
 
 /** The documented precision of the cluster time. */
 const PRECISION_MS = 1000;
-/** A shorter outage may be an ordinary restart or failover, which does not start the timeout anew. */
+/** A shorter outage may be an ordinary restart or failover, which does not start the timeout again. */
 const OUTAGE_MS = 60_000;
 
 interface Outage {
