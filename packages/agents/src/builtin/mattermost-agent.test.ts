@@ -82,6 +82,10 @@ test('a retry posts only until a message has been delivered, and an ordinary sta
   expect(receiver.posts).toHaveLength(1);
   await run('start');
   expect(receiver.posts).toHaveLength(2);
+  // The service may have been on another node since that start.
+  await run('stop');
+  await attempt(receiver.url);
+  expect(receiver.posts).toHaveLength(3);
 });
 
 test('takes the message, channel and user name from the parameters', async () => {

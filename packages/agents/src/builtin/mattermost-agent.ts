@@ -5,7 +5,7 @@
  * directory, which a reboot clears. If the message cannot be delivered, the start still succeeds and reports this in
  * its exit reason, unless the parameter `undelivered` is `fail`.
  *
- * A retry does not repeat a message that this node has delivered, because each attempt would read as good news.
+ * The retries of a service post only once on each node, because each attempt would read as good news.
  */
 
 import { rm, stat } from 'node:fs/promises';
@@ -70,7 +70,7 @@ const METADATA: AgentMetadata = {
 
 const markerPath = (call: BuiltinCall): string => join(call.stateDirectory, `mattermost-${call.resource}`);
 
-/** This file exists if the last message was delivered. It outlasts a stop. */
+/** This file exists if the last message was that of a retry, and was delivered. It outlasts a stop. */
 const receiptPath = (call: BuiltinCall): string => join(call.stateDirectory, `mattermost.delivered-${call.resource}`);
 
 async function exists(path: string): Promise<boolean> {
@@ -106,7 +106,7 @@ async function post(call: BuiltinCall): Promise<string> {
   const delivery = await postJson(call.parameters.webhook ?? '', startPost(call), timeoutMs, call.signal);
   call.signal.throwIfAborted();
   if (!delivery.delivered) return `the message was not delivered: ${delivery.reason}`;
-  await replaceFile(receiptPath(call), '', { isDurable: false });
+  if (call.isRetry) await replaceFile(receiptPath(call), '', { isDurable: false });
   return '';
 }
 
