@@ -68,7 +68,7 @@ export function enterPartition(context: ApplyContext, entry: PartitionEntry): vo
   for (const member of present) {
     // After a fault the records of resources may be wrong, and a member without quorum must find all that it has to stop.
     if (!agreement.live || source.hasFault || agreement.behind.includes(member.name))
-      applyArrival(state, member, summaries.find(({ name }) => name === member.name)?.boot);
+      applyArrival(context, member, summaries.find(({ name }) => name === member.name)?.boot);
   }
   const names = present.map((member) => member.name);
   if (!agreement.live) logClusterRestart(context, entry);

@@ -26,7 +26,7 @@ function journalOf(copies: readonly (ReplicatedCopy | typeof RESTART)[]): readon
   const context = { state, sender: 'beta', members: ['alpha', 'beta'], writer: { by: 'beta', epochMs: 0 } };
   for (const each of copies) {
     if (each === RESTART) {
-      applyArrival(state, { name: 'beta', id: 2, incarnation: 2 }, 'next boot');
+      applyArrival({ state, configuration: null }, { name: 'beta', id: 2, incarnation: 2 }, 'next boot');
       continue;
     }
     applyObserved(context as unknown as ApplyContext, {

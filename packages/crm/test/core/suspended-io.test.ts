@@ -13,6 +13,7 @@ const facts = {
   assessments: new Map(['data', 'site'].map((id) => [id, frozen])),
   servicesWith: () => ['site'],
   probeProblems: [],
+  recoveryAdviceFor: () => null,
   attemptFor: () => null,
 } as unknown as HealthFacts;
 const fencing: ProblemDraft = {

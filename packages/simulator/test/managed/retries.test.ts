@@ -115,6 +115,16 @@ constraints: [{ colocate: address, with: disk }, { colocate: web, with: address 
     repair();
   });
 
+  it.each(['node-1', 'node-2'])('stays with its volume when %s returns from a crash', (node) => {
+    const { scene, repair, workIn } = failing(/start disk/, { document: ON_DATA });
+    scene.lose(node);
+    workIn(0.5);
+    scene.boot(node);
+    expect(workIn(1).filter((line) => /^(demote|stop) data/.test(line))).toEqual([]);
+    repair();
+    expect(scene.placeOf('web')).not.toBe(node);
+  });
+
   it('keeps running through a restart of its manager once an attempt has succeeded', () => {
     const { scene, repair, workIn } = failing(/start web/, {}, 6);
     repair();

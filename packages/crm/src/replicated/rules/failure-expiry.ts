@@ -17,7 +17,7 @@ import {
 } from '@nyx/config';
 import type { OperationRecord } from '@nyx/scheduler';
 import { judgeResult } from '@nyx/scheduler/replay';
-import { type ConfiguredState, isNodeOnline } from '../state/cluster-state.ts';
+import { type ConfiguredState, findNode, isNodeOnline } from '../state/cluster-state.ts';
 import { hasFailedStop } from '../state/failures.ts';
 import { type Instance, instancesOf } from '../state/instance.ts';
 import { isKeptStopped } from '../state/overrides.ts';
@@ -113,4 +113,25 @@ export function followSuspensions(view: ConfiguredState): void {
     if (held.has(instance)) instance.expiryFromMs = 'suspended';
     else if (instance.expiryFromMs === 'suspended') instance.expiryFromMs = view.state.clusterMs;
   }
+}
+
+/**
+ * Whether the instance's failures outlast a boot of its host. They do if its service has also failed on a node where its
+ * prerequisites still run, because the plan would otherwise move those to the returning host.
+ */
+export function outlastsBoot({ state, configuration }: ConfiguredState, instance: Instance): boolean {
+  const placed = instance.expiryFromMs === 'suspended' && primitiveOf(configuration, instance.resource);
+  if (!placed) return false;
+  const { services, members } = serviceLayout(configuration);
+  const names = services
+    .flatMap(({ parts }) => (parts.includes(topLevelOf(placed)) ? parts : []))
+    .flatMap((part) => members.get(part) ?? [])
+    .flatMap((each) => namesInState(configuration, each));
+  const others = instancesOf(state, names).filter(
+    ({ node }) => node !== instance.node && isNodeOnline(state, node) && !findNode(state, node)?.uncertain,
+  );
+  const failedOn = new Set(others.flatMap(({ expiryFromMs, node }) => (expiryFromMs === 'suspended' ? node : [])));
+  const couldMove = ({ state: role, resource }: Instance): boolean =>
+    role === (primitiveOf(configuration, resource)?.clone ? 'promoted' : 'started');
+  return others.some((each) => failedOn.has(each.node) && couldMove(each));
 }

@@ -38,10 +38,25 @@ export function isRetriedOn(host: ManagedHost, resource: string): boolean {
 }
 
 export class TrueFailures {
-  /** By host and primitive, since the host's boot or the last cleanup. */
+  /** By host and primitive, since the last cleanup, or the last boot that has cleared them. */
   readonly #counts = new Map<ManagedHost, Map<string, number>>();
 
+  /** The counts of the hosts that have lost power, until their first probe. */
+  readonly #beforeBoot = new Map<ManagedHost, Map<string, number>>();
+
+  /** The counts outlast a boot while another host runs resources, but is banned for one. */
+  #noteReturn(host: ManagedHost): void {
+    const before = this.#beforeBoot.get(host);
+    if (!before) return;
+    this.#beforeBoot.delete(host);
+    for (const [peer, counts] of this.#counts) {
+      const failed = [...counts.keys()].flatMap((id) => placedOn(peer, id) ?? []);
+      if (peer.agents?.active.size && failed.some((each) => this.isBanned(peer, each))) this.#counts.set(host, before);
+    }
+  }
+
   onAgent(host: ManagedHost, operation: OperationInFlight, ending: AgentEnding | null): void {
+    if (operation.kind === 'probe') this.#noteReturn(host);
     if (ending === null || !hasFailed(operation, ending)) return;
     const id = operation.resource.replace(/:\d+$/, '');
     const isHardError = ending.exitCode >= 2 && ending.exitCode <= 6;
@@ -51,13 +66,15 @@ export class TrueFailures {
   }
 
   onPowerLoss(host: ManagedHost): void {
+    const counts = this.#counts.get(host);
+    if (counts) this.#beforeBoot.set(host, counts);
     this.#counts.delete(host);
   }
 
   onAnswer(request: OperatorRequest): void {
     const { command } = request;
     if (command.type !== 'cleanup' || refusalOf(request) !== null) return;
-    for (const [host, counts] of this.#counts) {
+    for (const [host, counts] of [...this.#counts, ...this.#beforeBoot]) {
       if ((command.node ?? host.name) !== host.name) continue;
       if (command.resource) counts.delete(command.resource);
       else counts.clear();

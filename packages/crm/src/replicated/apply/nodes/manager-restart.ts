@@ -7,6 +7,7 @@
 
 import type { DispatchedOperation } from '../../messages/messages.ts';
 import { recordBookmark, recordStartFromDisk, writeTrigger } from '../../reporting/record.ts';
+import { outlastsBoot } from '../../rules/failure-expiry.ts';
 import { withoutTransientOf } from '../../state/agent-attributes.ts';
 import {
   type ClusterState,
@@ -28,13 +29,25 @@ import { determineDc, nodeRecord, type Presence } from './presence.ts';
 import { hasEndedResources, sendNodeEvent } from './transitions.ts';
 import { sendAccessEvent } from './unfencing.ts';
 
+type Cluster = Pick<ApplyContext, 'state' | 'configuration'>;
+
+/** A boot ends a failed stop and every `on-fail` policy, and usually the bans too. */
+function endFailures({ state, configuration }: Cluster, instance: Instance): void {
+  const kept = configuration && outlastsBoot({ state, configuration }, instance) ? instance.failures : [];
+  clearFailures(instance);
+  instance.failures = kept
+    .filter(({ latest }) => latest.operation !== 'stop')
+    .map(({ count, latest }) => ({ count, latest, predatesProbe: false }));
+}
+
 /** Marks a node as present but not caught up. Its resources count as possibly running until they are probed. */
-export function applyArrival(state: ClusterState, arrival: Presence, boot: string | undefined): void {
+export function applyArrival(cluster: Cluster, arrival: Presence, boot: string | undefined): void {
+  const { state } = cluster;
   const node = nodeRecord(state, arrival.name, arrival.id);
   if (node.incarnation !== arrival.incarnation) {
     // Resources outlive a restart of `nyxd`. Their placement depends on failures and attributes, so these do too.
     if (node.boot !== boot || hasEndedResources(state, node)) {
-      for (const instance of instancesOn(state, node.name)) clearFailures(instance);
+      for (const instance of instancesOn(state, node.name)) endFailures(cluster, instance);
       state.agentAttributes = withoutTransientOf(state.agentAttributes, node.name);
     }
     node.backByMs = 0;
