@@ -249,6 +249,7 @@ describe('the errors of a command', () => {
     ['a move that comes back', 'start web node-2', [MOVE], ['not-moved service']],
     ['a move to any node', '', [{ ...MOVE, node: null }], []],
     ['a forced standby whose service fails to start', 'start web node-2', [STANDBY], ['not-running web']],
+    ['maintenance mode for its repair', 'start web node-2', [STANDBY, maintenance(true)], []],
     ['a standby of all nodes', '', [{ ...STANDBY, nodes: 'all' }], []],
     ['a stop that takes its dependents along', '', [on('stop', DATA)], []],
     ['a start without its prerequisite', '', [on('stop', DATA), on('start', 'web')], ['not-running web']],

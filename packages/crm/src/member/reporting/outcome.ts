@@ -48,10 +48,13 @@ export function outcomeSince(
     ),
     blocked: state.blocked.map(({ resource, why }) => {
       const { idle = null, isBlocked = false } = before.of.get(resource) ?? {};
+      const idleNow = now.of.get(resource)?.idle;
+      // Maintenance mode for the repair of a failed resource is not what has stopped it.
+      const isUnderRepair = idle === 'blocked' && idleNow === 'unmanaged';
       return {
         resource,
         why: renderPhrase(why),
-        wasBefore: (idle !== null || isBlocked) && idle === now.of.get(resource)?.idle,
+        wasBefore: isUnderRepair || ((idle !== null || isBlocked) && idle === idleNow),
       };
     }),
     incidents: incidentsSince(seq, state),

@@ -126,7 +126,7 @@ function repairStep({ attemptFor, allowsRetry }: HealthFacts, top: string, resou
     : [
         t`Retries are off for ${resource}. Check its data first: the start of an outdated or damaged copy can lose data.`,
       ];
-  const caution = t`Before you work on the data, run \`nyxctl maintenance on\`, and afterward \`nyxctl maintenance off\`.`;
+  const caution = t`Before you work on the data, run \`nyxctl maintenance on\`. Afterward, \`nyxctl maintenance off\` also clears all failures.`;
   const { text, action } = cleanupStep(resource);
   return { text: joinSentences([...outlook, ...setting, caution, text]), action };
 }

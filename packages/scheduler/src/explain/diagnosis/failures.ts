@@ -65,6 +65,16 @@ export const failureCause = (failure: NodeFailure): Cause =>
     }),
   });
 
+/** Like {@link failureCause}, with a warning if an attempt or the cleanup could start the resource on damaged data. */
+function banCause({ model }: PlanIndex, failure: NodeFailure): Cause {
+  const cause = failureCause(failure);
+  const isAtRisk =
+    entriesOf(model.retries ?? [], failure.resource).length > 0 || model.withoutRetry?.includes(failure.resource);
+  if (!isAtRisk || !cause.remedy?.instructions) return cause;
+  const instructions = t`${cause.remedy.instructions}. Check the data first, and work on it only in maintenance mode`;
+  return { ...cause, remedy: { ...cause.remedy, instructions } };
+}
+
 /** Appends the time until the next attempt to `text`, or returns `null` if the resource is not retried. */
 function withNextAttempt({ model }: PlanIndex, resource: string, text: string): string | null {
   const [retry] = entriesOf(model.retries ?? [], resource);
@@ -91,7 +101,7 @@ export function tooManyFailures(lookup: PlanIndex, failure: NodeFailure): Cause 
       : failureWords(failure),
   );
   return {
-    ...failureCause(failure),
+    ...banCause(lookup, failure),
     say: () =>
       withNextAttempt(lookup, resource, failed) ??
       (timeoutMs > 0 && last > 0
@@ -146,5 +156,5 @@ function banOfNode(lookup: PlanIndex, failure: NodeFailure): readonly Cause[] {
     const text = t`${resource} cannot run on ${listed(nodes)}: ${lack()} (${how})`;
     return withNextAttempt(lookup, resource, text) ?? withRetrySetting(lookup, resource, text);
   };
-  return [{ ...failureCause(failure), key: say([]), nodes: [node], say }];
+  return [{ ...banCause(lookup, failure), key: say([]), nodes: [node], say }];
 }
