@@ -5,6 +5,7 @@ import type { ReplicaStatus, Warning } from '@nyx/contract';
 import { type DetailedWarning, nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
 import { listedInFull, t } from '@nyx/foundation';
 import { isOnline } from '../replicated/machines/node-machine.ts';
+import { stateOf } from '../replicated/state/instance-queries.ts';
 import { claimantOf } from '../replicated/state/overrides.ts';
 import { isInSync, nodeAheadOf } from '../replicated/state/volume-standing.ts';
 import { warning } from '../reporting/warning.ts';
@@ -46,7 +47,7 @@ export const replicaWarnings = (input: StatusInput): DetailedWarning[] =>
   disksOf(input).flatMap((disk) => {
     const copies = replicasOf(input, disk);
     return [
-      ...splitBrainWarnings(disk, copies),
+      ...splitBrainWarnings(input, disk, copies),
       ...differenceWarnings(disk, copies),
       ...copies.flatMap((copy) => lostDiskWarnings(disk, copy, copies)),
     ];
@@ -80,8 +81,14 @@ export function redundancyAdvice(copies: readonly ReplicaStatus[]): Pick<Problem
 }
 
 /** DRBD does not reconnect after a split brain, because that would discard the changes on one replica. */
-function splitBrainWarnings({ resource, name }: ReplicatedDisk, copies: readonly ReplicaStatus[]): Warning[] {
-  if (copies.every((copy) => copy.connection !== 'StandAlone' || hasNoDisk(copy))) return [];
+function splitBrainWarnings(
+  { state }: StatusInput,
+  { resource, primitive, name }: ReplicatedDisk,
+  copies: readonly ReplicaStatus[],
+): Warning[] {
+  // The agent attaches the disk before it connects, and disconnects before it detaches.
+  const steady = copies.filter(({ node }) => !['starting', 'stopping'].includes(stateOf(state, primitive, node)));
+  if (steady.every((copy) => copy.connection !== 'StandAlone' || hasNoDisk(copy))) return [];
   const changes = copies.map(({ node, differingKib }) => t`${node} has ${differingKib} KiB of unreplicated changes`);
   return [
     warning(

@@ -54,3 +54,17 @@ it('differing blocks do not prevent a failover', () => {
     takeoverGaps: [],
   });
 });
+
+it('a replica that has not connected yet during its start is no split brain', () => {
+  const run = new ReferenceCluster('bmc', 'node-1');
+  run.ask({ type: 'standby', nodes: [run.idle.name], stopServices: false });
+  run.runFor(5000);
+  run.behavior.fault = (_, { operation }) => (operation === 'start' ? { gate: () => 'closed' } : {});
+  run.ask({ type: 'unstandby', nodes: [run.idle.name] });
+  run.runFor(3000);
+  run.idle.manager?.take({ type: 'copies', copies: [{ ...IN_SYNC, disk: 'Outdated', connection: 'StandAlone' }] });
+  run.runFor(1000);
+  const status = run.active.manager?.core.status();
+  expect(status?.replicas.at(-1)?.connection).toBe('StandAlone');
+  expect(status?.verdict.problems.map(({ code }) => code)).not.toContain('NYX_CLUSTER_DATA_PARTED');
+});
