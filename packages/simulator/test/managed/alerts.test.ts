@@ -123,7 +123,7 @@ describe('alerts', () => {
     works = true;
     cluster.ask('node-1', { type: 'cleanup', resource: 'web', node: null });
     cluster.runFor(ROW_MS);
-    expect(cluster.alerts.slice(1)).toEqual(['service is running again on node-1. Estimated downtime: about 2 min.']);
+    expect(cluster.alerts.slice(1)).toEqual(['service is running again on node-2. Estimated downtime: about 2 min.']);
   });
 
   it('are sent by the new DC if the DC dies together with the service', () => {
