@@ -18,7 +18,7 @@ import {
   unsettle,
 } from '../../state/cluster-state.ts';
 import { endFencing } from '../../state/fencing-operation.ts';
-import { clearFailures, instancesOn } from '../../state/instance.ts';
+import { clearFailures, type Instance, instancesOn } from '../../state/instance.ts';
 import { beginProbation } from '../../state/probation.ts';
 import { doubtStandings } from '../../state/volume-standing.ts';
 import type { ApplyContext } from '../context.ts';
