@@ -111,7 +111,8 @@ constraints: [{ colocate: address, with: disk }, { colocate: web, with: address 
     const { scene, repair, workIn } = failing(/start web/);
     workIn(1);
     interrupt(scene);
-    expect(workIn(1).filter((line) => line.startsWith('start web'))).toHaveLength(2);
+    // Without any manager, the cluster time falls back to that of the last message, so the current delay begins again.
+    expect(workIn(1.05).filter((line) => line.startsWith('start web'))).toHaveLength(2);
     repair();
   });
 
