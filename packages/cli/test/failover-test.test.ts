@@ -69,6 +69,14 @@ describe('failover test', () => {
     expect(await bed.ask('failover', 'test', '--yes', '--ask', url)).toMatchObject({ code: 0 });
   });
 
+  it('passes an uncertain failover whose resources start only after the cluster has first settled', async () => {
+    uncertainFrom('nyx-primary');
+    bed.service.onCommand = () => logTakeover();
+    const blocked = [{ resource: 'res_nginx', why: 'no score', wasBefore: false }];
+    bed.service.settle = async () => ({ ...bed.service.outcome, blocked });
+    expect(await bed.ask('failover', 'test', '--yes', '--ask', url)).toMatchObject({ code: 0 });
+  });
+
   it('waits for a replica that had a promotion score before the test', async () => {
     bed.service.onCommand = () => uncertainFrom('nyx-secondary');
     const { code } = await bed.ask('failover', 'test', '--yes', '--ask', url, '--timeout', '1s');

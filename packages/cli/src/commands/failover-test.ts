@@ -26,6 +26,8 @@ import { powerLevelsOf } from './fence-measure.ts';
 const TIMEOUT_MS = 600_000;
 /** How long the command waits for the DC to determine whether a takeover is possible. */
 const TAKEOVER_CHECK_MS = 30_000;
+/** How long an agent may take to score a replica after the loss of its primary. */
+const LATE_PROMOTION_MS = 120_000;
 const PROBE_INTERVAL_MS = 100;
 /** URLs to try on a floating address if no service URL is given. */
 const DEFAULT_URLS = ['http://HOST/', 'https://HOST/', 'tcp://HOST:22'] as const;
@@ -197,29 +199,52 @@ function slowestStep(events: readonly JournalEntry[]): FailoverStep | undefined 
   return steps.toSorted((left, right) => right.durationMs - left.durationMs)[0];
 }
 
-/** Waits until the node is online again and every service can fail over as before. Returns false on timeout or Ctrl-C. */
-async function awaitReturn(
+/** Waits for a status that `holds` accepts. Returns false on timeout or Ctrl-C. */
+async function awaitStatus(
   context: CommandContext,
-  { node, usesWatchdog, uncertain }: Plan,
   deadlineMs: number,
+  holds: (status: StatusView) => boolean,
 ): Promise<boolean> {
   const stop = AbortSignal.any([
     context.signal,
     AbortSignal.timeout(Math.max(1, Math.ceil(deadlineMs - performance.now()))),
   ]);
   try {
-    for await (const status of context.api().followStatus(stop)) {
-      const rejoined = status.nodes.some((each) => each.name === node && isThere(each));
-      if (usesWatchdog && status.witness?.state !== 'ready') continue;
-      const isRedundant = status.takeoverGaps?.every(
-        (gap) => gap.uncertain && gap.resources.every((id) => uncertain.includes(id)),
-      );
-      if (rejoined && status.settled && isRedundant) return true;
-    }
+    for await (const status of context.api().followStatus(stop)) if (holds(status)) return true;
   } catch (error) {
     if (!stop.aborted) throw error;
   }
   return false;
+}
+
+/** Waits until the node is online again and every service can fail over as before. */
+const awaitReturn = (
+  context: CommandContext,
+  { node, usesWatchdog, uncertain }: Plan,
+  deadlineMs: number,
+): Promise<boolean> =>
+  awaitStatus(context, deadlineMs, (status) => {
+    if (usesWatchdog && status.witness?.state !== 'ready') return false;
+    const rejoined = status.nodes.some((each) => each.name === node && isThere(each));
+    const isRedundant = status.takeoverGaps?.every(
+      (gap) => gap.uncertain && gap.resources.every((id) => uncertain.includes(id)),
+    );
+    return rejoined && status.settled && isRedundant === true;
+  });
+
+/** Waits for the resources of an uncertain failover, whose agent may permit a promotion only at its next monitor. */
+async function startsLate(
+  context: CommandContext,
+  { uncertain }: Plan,
+  down: readonly { readonly resource: string }[],
+  deadlineMs: number,
+): Promise<boolean> {
+  const hasStarted = ({ settled, resources }: StatusView): boolean =>
+    settled && down.every(({ resource }) => resources.some(({ id, state }) => id === resource && state === 'started'));
+  return (
+    uncertain.length > 0 &&
+    awaitStatus(context, Math.min(deadlineMs, performance.now() + LATE_PROMOTION_MS), hasStarted)
+  );
 }
 
 const failure = (message: string, remedy?: string): NyxError =>
@@ -272,8 +297,9 @@ async function carryOut(context: CommandContext, plan: Plan, timeoutMs: number):
           ? `A real failover from ${node} needs an operator until its watchdog works. Check nyxctl witness status, and repeat the test.`
           : 'A real failover would fail too. Fix the fence device, run nyxctl cleanup, and repeat the test.',
       );
-    const blocked = outcome.blocked.find(({ wasBefore }) => !wasBefore);
-    if (blocked)
+    const down = outcome.blocked.filter(({ wasBefore }) => !wasBefore);
+    const [blocked] = down;
+    if (blocked && !(await startsLate(context, plan, down, deadlineMs)))
       throw await recordFailure(
         api,
         node,
