@@ -116,8 +116,13 @@ function isWorthFencing({ state, configuration, blocking }: SparingView, node: s
   const mayStay = findNode(state, node)?.condition === 'online' && !isInStandby(state, node);
   for (const { resource, state: role } of instancesOn(state, node))
     if (mayStay && role === 'promoted') served.add(roleOf({ resource, nextRole: 'Promoted' }));
-  if (takenOver.some((each) => !failed.map(idOf).includes(idOf(each.resource)) && !served.has(roleOf(each))))
-    return true;
+  // Taking over only the first members of its group would bring no service back.
+  const groupOf = (resource: string): string => primitiveOf(configuration, resource)?.group ?? idOf(resource);
+  const stuck = new Set(failed.map(idOf));
+  const critical = failed.filter((each) => primitiveOf(configuration, each)?.meta.critical);
+  const broken = new Set(critical.filter((each) => mayStay && !manageable.includes(idOf(each))).map(groupOf));
+  const heldUp = takenOver.filter(({ resource }) => !stuck.has(idOf(resource)) && !broken.has(groupOf(resource)));
+  if (heldUp.some((each) => !served.has(roleOf(each)))) return true;
 
   // A resource that is meant to be stopped needs no successor. Fencing completes its stop, but not at the cost of another
   // service, unless a ticket is missing: another site may then start the resource.

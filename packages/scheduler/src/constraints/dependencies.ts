@@ -102,18 +102,29 @@ function withinGroup(group: Resource): readonly Dependency[] {
   if (group.kind !== 'group' || !metaFlag(group.meta, 'ordered', true)) return [];
   const members = group.children.filter(({ managed }) => managed);
   const operations: readonly RisingOperation[] = topOf(group).clone?.promotable ? ['start', 'promote'] : ['start'];
-  return members.slice(1).flatMap((member, index) =>
-    operations.map((operation) => ({
-      alternatives: [members.slice(index, index + 1)],
-      first: operation,
-      dependents: [member],
-      blocked: [],
-      then: operation,
-      isLocal: false,
-      isSymmetric: true,
-      follows: 'none',
-    })),
+  const on = (prerequisite: readonly Resource[], rest: Pick<Dependency, 'dependents' | 'blocked' | 'isLocal'>) =>
+    operations.map(
+      (first): Dependency => ({
+        alternatives: [prerequisite],
+        first,
+        then: first,
+        isSymmetric: true,
+        follows: 'none',
+        ...rest,
+      }),
+    );
+  const ofNeighbors = members
+    .slice(1)
+    .flatMap((member, index) =>
+      on(members.slice(index, index + 1), { dependents: [member], blocked: [], isLocal: false }),
+    );
+  // A member in between may be stopped, and then has no stop that would pass the block on.
+  const ofBlocked = group.children.flatMap((member, index) =>
+    (member.blocked ? group.children.slice(0, index) : [])
+      .filter(({ managed }) => managed)
+      .flatMap((earlier) => on([earlier], { dependents: [], blocked: [member], isLocal: true })),
   );
+  return [...ofNeighbors, ...ofBlocked];
 }
 
 function ofLink(link: Link): readonly Dependency[] {
