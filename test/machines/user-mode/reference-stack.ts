@@ -38,6 +38,9 @@ export async function addVolume([first, second]: Pair<Guest>, replicate: string)
   await submitChange(second, 'maintenance', { on: true });
   for (const guest of [first, second])
     report(`replicate sets up ${guest.name}`, await runReplicate(guest, '', replicate));
+  // If maintenance mode holds the service on the first host, the second one leaves the file system to it, and says so.
+  if (await hasDrbdState(first, 'ds:Inconsistent/Inconsistent'))
+    report(`replicate finishes on ${first.name}`, await runReplicate(first, '', replicate));
   const current = await until('the configuration', DEADLINE_MS, () =>
     second.api<{ document: string }>('configuration'),
   );
