@@ -2,6 +2,7 @@
  * Decides the order in which resources are assigned: by priority. With
  * utilization-based placement, ties go to the resource with the highest score on its current node.
  */
+import { justStoppedOn } from '../constraints/criteria.ts';
 import { INFINITY } from '../model/score.ts';
 import type { Cluster, Node, NodeScores, Resource } from '../state/cluster.ts';
 import { firstScore } from '../state/node-scores.ts';
@@ -28,7 +29,7 @@ function sortByScores(cluster: Cluster): void {
     (node ? scores.get(resource)?.get(node)?.value : undefined) ?? -INFINITY;
   const sorted = [...cluster.resources].sort((left, right) => {
     if (left.priority !== right.priority) return right.priority - left.priority;
-    const own = scoreOn(right, currentNode(right)) - scoreOn(left, currentNode(left));
+    const own = scoreOn(right, rankingNode(cluster, right)) - scoreOn(left, rankingNode(cluster, left));
     if (own !== 0) return own;
     for (const node of nodes) {
       const difference = scoreOn(right, node) - scoreOn(left, node);
@@ -37,4 +38,13 @@ function sortByScores(cluster: Cluster): void {
     return 0;
   });
   cluster.resources.splice(0, cluster.resources.length, ...sorted);
+}
+
+/**
+ * Returns the node whose score ranks the resource. A resource keeps its rank between the stop and the start of a move.
+ * Otherwise the stop would change the placement that called for it, and the start would change it back, without end.
+ */
+function rankingNode(cluster: Cluster, resource: Resource): Node | null {
+  const [first] = resource.children;
+  return currentNode(resource) ?? (first ? rankingNode(cluster, first) : (justStoppedOn(cluster, resource) ?? null));
 }

@@ -34,7 +34,8 @@ function applyStickiness(cluster: Cluster, resource: Resource): void {
   scoreNode(resource, node, stickiness, 'stickiness', 'resource-stickiness');
 }
 
-function justStoppedOn({ model, nodeByName }: Cluster, { id }: Resource): Node | undefined {
+/** Returns the node on which the current transition has stopped the primitive. */
+export function justStoppedOn({ model, nodeByName }: Cluster, { id }: Resource): Node | undefined {
   const [stopped, ...others] = entriesNaming(model.justStopped ?? [], id);
   // A resource that was active on several nodes had no stickiness to begin with.
   return stopped && others.length === 0 ? nodeByName.get(stopped.node) : undefined;

@@ -121,8 +121,8 @@ export interface ClusterModel {
    */
   readonly suspected?: readonly { readonly resource: string; readonly node: string }[];
   /**
-   * The resources that earlier plans of the current transition have stopped. Each keeps its stickiness to that node, so
-   * that a restart does not turn into a move between its stop and its start.
+   * The resources that earlier plans of the current transition have stopped. Each keeps its stickiness to that node and
+   * its rank among the resources, so that a restart or a move keeps its target between its stop and its start.
    */
   readonly justStopped?: readonly { readonly resource: string; readonly node: string }[];
   /** Instances whose node cannot launch their agent, named as in the operation history. No order waits for them. */
