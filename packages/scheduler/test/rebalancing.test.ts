@@ -29,11 +29,11 @@ function settles(placementStrategy: PlacementStrategy, initial: Placement): bool
       ),
       justStopped: [...stopped].map(([resource, node]) => ({ resource, node })),
     });
-    const next = schedule(model).assignment.resources.find(({ resource, node }) => running.get(resource) !== node);
+    const next = schedule(model).assignment.resources.find((each) => running.get(each.resource) !== each.nextNode);
     if (!next) return true;
     const current = running.get(next.resource);
     if (current) stopped.set(next.resource, current);
-    running.set(next.resource, current ? null : next.node);
+    running.set(next.resource, current ? null : next.nextNode);
   }
   return false;
 }
