@@ -1,13 +1,23 @@
 /**
- * Checks that `nyxctl` can parse every command line in the documentation and the help, and that each documented line is
- * assigned to a test in `test/documentation/shares.ts`.
+ * Checks that `nyxctl` can parse every command line in the documentation, the help and the messages, and that each
+ * documented line is assigned to a test in `test/documentation/shares.ts`.
  */
 import { describe, expect, test } from 'vitest';
-import { argumentRange, findCommand, GLOBAL_OPTIONS, splitCommandLine } from '../../packages/cli/src/command-line.ts';
+import type { CommandContext } from '../../packages/cli/src/command.ts';
+import {
+  argumentRange,
+  findCommand,
+  GLOBAL_OPTIONS,
+  helpTopic,
+  splitCommandLine,
+} from '../../packages/cli/src/command-line.ts';
 import { ENTRIES, groupEntries } from '../../packages/cli/src/command-table.ts';
+import { UsageError } from '../../packages/cli/src/usage-error.ts';
 import { SCRIPTS } from '../../tools/scripts/table.ts';
+import { commandsIn } from '../documentation/advice.ts';
 import { commandLinesIn, documentedLines, pageAt } from '../documentation/command-lines.ts';
 import { NAMES, RUN_SEPARATELY, RUNNERS, Share } from '../documentation/shares.ts';
+import { productTexts } from './product-texts.ts';
 import { repositoryFiles } from './repository.ts';
 
 const LINES = [...documentedLines().keys()];
@@ -98,6 +108,85 @@ test('messages, translations, documents and scripts name only commands and optio
     for (const [, line = ''] of named.matchAll(pattern))
       expect.soft(await mentionProblem(line.replace(/\$\{.*/, '-').split(' ')), `${path}: ${line}`).toBeNull();
   }
+});
+
+/** Commands that check more than their usage line before they act, and that change nothing except through the API. */
+const CHECKS_ITSELF =
+  /^(ack|ban|cleanup|move|(un)?standby|node fence|certificate install|(cluster|maintenance) \w+|(?!secret|registry)\S+ (un)?set)$/;
+
+/** Ends a command at its first use of the API or the terminal. */
+const NO_CONTEXT = new Proxy({} as CommandContext, {
+  get() {
+    throw new Error('the command has accepted its arguments');
+  },
+});
+
+/** Rejects if `nyxctl` would answer the line with a usage error. */
+async function checkUsage(line: string): Promise<void> {
+  if (line === 'nyxctl --version' || helpTopic(argumentsOf(line)) !== null) return;
+  const found = findCommand(argumentsOf(line));
+  if (found && line.endsWith(' --help')) return;
+  if (!found || !(await isComplete(line))) throw new UsageError('Wrong number of arguments.');
+  if (!CHECKS_ITSELF.test(found.entry.words)) return;
+  const command = await found.entry.load();
+  const { positionals, options } = splitCommandLine(found.rest, { ...GLOBAL_OPTIONS, ...command.options });
+  try {
+    await command.run(NO_CONTEXT, positionals, options);
+  } catch (error) {
+    if (error instanceof UsageError) throw error;
+  }
+}
+
+/** Texts that name a command, but do not ask the reader to run it. */
+const NOT_ADVICE = [
+  // The origin of a file or a change.
+  /[Ww]ritten by nyxctl \w+|^nyxctl (replicate|witness \{0\})$/,
+  // The log of a node.
+  /^nyxctl (logs|secret)$|stopped answering nyxctl/,
+  // Descriptions of the API's fields.
+  /(for|as in|of) `nyxctl [a-z ]+`/,
+  // `nyxctl` takes these names from its command table.
+  /(^|Usage: |See: |Next: |For details: |Did you mean )nyxctl \{0\}|nyxctl COMMAND/,
+];
+
+/** The values of a command name that a message computes. */
+const COMPUTED: Readonly<Record<string, readonly string[]>> = {
+  'nyxctl {0} set {0} KEY=VALUE': ['resource', 'node', 'fence-device', 'alert'],
+  'nyxctl {0} {0}': ['standby', 'unstandby'],
+  'nyxctl ticket {0} {0}': ['grant', 'activate'],
+};
+
+describe('the advice in remedies, alerts and findings', () => {
+  test.each([
+    ['Run nyxctl maintenance on on a node, or: nyxctl why a.b.', ['maintenance on', 'why a.b']],
+    ['nyxctl config show > FILE && nyxctl reload (or `nyxctl status`)', ['config show', 'reload', 'status']],
+    ['nyxctl stop web --reason "it is late" and wait', ['stop web --reason "it is late"']],
+    ['nyxctl recover --confirm=a,b を実行します。', ['recover --confirm=a,b']],
+  ])('is found in: %s', (message, commands) => {
+    expect(commandsIn(message)).toEqual(commands.map((words) => `nyxctl ${words}`));
+  });
+
+  test.each(['clean', 'restore', 'status now', 'status --all', 'recover --confirm', 'node fence a', 'ack a'])(
+    'must not be: nyxctl %s',
+    (words) => expect(checkUsage(`nyxctl ${words}`)).rejects.toThrow(UsageError),
+  );
+
+  // `messages.test.ts` checks that each translation has the same commands.
+  test('has only commands that nyxctl accepts', async () => {
+    const texts = productTexts();
+    expect(NOT_ADVICE.filter((pattern) => !texts.some(({ text }) => pattern.test(text)))).toEqual([]);
+    const refused = new Set<string>();
+    for (const { path, line, text } of texts) {
+      const commands = commandsIn(NOT_ADVICE.reduce((rest, pattern) => rest.replace(pattern, ''), text));
+      for (const command of commands.flatMap(
+        (each) => COMPUTED[each]?.map((name) => each.replace('{0}', name)) ?? each,
+      ))
+        await checkUsage(command.replaceAll('{0}', 'name')).catch(({ message }) =>
+          refused.add(`${path}:${line}: ${command}: ${message}`),
+        );
+    }
+    expect([...refused]).toEqual([]);
+  });
 });
 
 test('every example in the help is a valid command line', async () => {

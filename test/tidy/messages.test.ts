@@ -1,6 +1,7 @@
 /** Checks the Japanese catalog against the messages in the source code. `pnpm gen messages` updates its keys. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { commandsIn } from '../documentation/advice.ts';
 import { JAPANESE_FILE, markedMessages } from './messages.ts';
 
 const messages = markedMessages();
@@ -24,8 +25,10 @@ test('a translation uses only values that its message has', () => {
 });
 
 test('a translation keeps the commands and options of its message', () => {
-  const commands = /nyxctl [a-z-]+|--[a-z-]+/g;
-  expect([...japanese].filter(([key, text]) => lacking(commands, key, text).length > 0)).toEqual([]);
+  for (const [key, text] of japanese) {
+    expect.soft(commandsIn(text).toSorted(), key).toEqual(commandsIn(key).toSorted());
+    expect.soft(lacking(/--[a-z-]+/g, key, text), key).toEqual([]);
+  }
 });
 
 test('no message is rendered before a language can be selected', () => {

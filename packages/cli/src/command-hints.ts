@@ -89,7 +89,10 @@ export const COMMAND_HINTS: ReadonlyMap<string, string> = new Map(
 
 /** What an ambiguous first word may have been meant to do. */
 export const OTHER_MEANINGS: ReadonlyMap<string, string> = new Map([
-  ['fence', 'To fence a node: nyxctl node fence NODE. To manage fence devices: nyxctl fence-device --help'],
+  [
+    'fence',
+    'To fence a node: nyxctl node fence NODE --confirm=NODE. To manage fence devices: nyxctl fence-device --help',
+  ],
   ['failover', 'To move a service without a failure: nyxctl move RESOURCE'],
 ]);
 

@@ -38,7 +38,10 @@ const withRemedy = ({ code, message, data, cause }: NyxError, remedy: string): N
 /** Returns the error to report. Only a host without any files of a node is told to create or join a cluster. */
 export const explained = (error: NyxError): NyxError =>
   isAbsent(error) && isWithoutCluster()
-    ? withRemedy(error, 'This host is not in a cluster. Create one with nyxctl setup, or join one with nyxctl join.')
+    ? withRemedy(
+        error,
+        'This host is not in a cluster. Create one with nyxctl setup, or join one with nyxctl join ADDRESS.',
+      )
     : error;
 
 /** True if systemd is starting nyxd, or has queued its start, as it does at boot until the network is online. */

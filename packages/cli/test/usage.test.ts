@@ -33,7 +33,7 @@ describe('an invalid command line exits with 2 and suggests a correction', () =>
     [['rehearse', '--yes'], 'Did you mean nyxctl failover test?'],
     [['resource', 'disable', 'web'], 'Did you mean nyxctl stop?'],
     [['fence', 'status'], 'Did you mean nyxctl fence-device list?'],
-    [['fence', 'alpha', '--confirm=alpha'], 'To fence a node: nyxctl node fence NODE'],
+    [['fence', 'alpha', '--confirm=alpha'], 'To fence a node: nyxctl node fence NODE --confirm=NODE'],
     [['failover'], 'Available commands: nyxctl failover test.'],
     [['cluster', 'stop'], 'To stop only this node: nyxctl daemon stop'],
     [['stop', 'web', '-m', 'why'], 'Did you mean --reason?'],

@@ -104,7 +104,7 @@ const WHOLE: ReadonlyMap<string, Judgement> = new Map([
   ],
   ['nozzle', blocking('Nyx has no nozzle network device. Move its traffic to another interface')],
   ['logging', changed('Nyx logs to the systemd journal')],
-  ['uidgid', changed('Nyx grants access with tokens: nyxctl token')],
+  ['uidgid', changed('Nyx grants access with tokens: nyxctl token create NAME')],
   ['aisexec', OWN_PROCESS],
   ['amf', OWN_PROCESS],
   ['service', OWN_PROCESS],

@@ -40,8 +40,8 @@ function fencingRisks(configuration: ClusterConfiguration): readonly Risk[] {
   const data = dataResources(configuration);
   const damage = data.length > 0 ? `the data of ${listedInFull(data)}` : 'any replicated or shared data';
   const remedies = [
-    'After the migration, add the BMC of each host with "nyxctl fence-device add".',
-    ...(configuration.nodes.length === 2 ? ['For hosts without a BMC, use "nyxctl witness add".'] : []),
+    'After the migration, add the BMC of each host. See "nyxctl fence-device add --help".',
+    ...(configuration.nodes.length === 2 ? ['For hosts without a BMC, use "nyxctl witness add URL".'] : []),
     ...(data.length > 0 && !configuration.defaults.acceptsDataLoss
       ? ['To accept the risk until then, pass --accept-data-loss. Otherwise enable fencing in Pacemaker first.']
       : []),

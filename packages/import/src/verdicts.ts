@@ -186,7 +186,7 @@ function dateFields(): Table {
 
 /** CIB elements whose import verdict also applies to everything inside them. */
 const WHOLE: Readonly<Record<string, Judgement>> = {
-  acls: changed('Nyx controls access with tokens: nyxctl token'),
+  acls: changed('Nyx controls access with tokens: nyxctl token create NAME'),
   bundle: blocking('Nyx does not support bundles yet'),
   select_attributes: blocking(NO_ATTRIBUTES),
   lifetime: changed('the import evaluates the lifetime once, and keeps the constraint only if it is in effect now'),
@@ -250,7 +250,7 @@ const OPTIONS: Table = {
   'pe-input-series-max': changed('Nyx records its decisions and their reasons in the event log'),
   'pe-warn-series-max': changed('Nyx records its decisions and their reasons in the event log'),
   'pe-error-series-max': changed('Nyx records its decisions and their reasons in the event log'),
-  'enable-acl': changed('Nyx controls access with tokens: nyxctl token'),
+  'enable-acl': changed('Nyx controls access with tokens: nyxctl token create NAME'),
   'enable-startup-probes': only(true, changed('Nyx always probes resources before it starts them')),
   'stop-orphan-resources': only(true, changed('Nyx always stops resources that are removed from the configuration')),
   'stop-removed-resources': only(true, changed('Nyx always stops resources that are removed from the configuration')),

@@ -12,7 +12,7 @@ const LOCAL_COMMANDS: Readonly<Record<string, string>> = {
   'POST /api/v1/recovery': 'nyxctl recover',
   'PUT /api/v1/secrets/:name': 'nyxctl secret set NAME',
   'DELETE /api/v1/secrets/:name': 'nyxctl secret remove NAME',
-  'PUT /api/v1/certificate': 'nyxctl certificate install',
+  'PUT /api/v1/certificate': 'nyxctl certificate install --cert FILE --key FILE',
   'DELETE /api/v1/certificate': 'nyxctl certificate remove',
   'PUT /api/v1/ring/expected-votes': 'nyxctl votes expect VOTES',
 };

@@ -35,7 +35,7 @@ export const adopt: Command = {
     const timeoutMs = durationOption(options, 'timeout', TIMEOUT_DEFAULT_MS);
     const handover = { context, options, api: context.api(), timeoutMs, lock: { members: 0 } };
     const { configuration, manager } = await handover.api.status();
-    if (configuration.version === 0) refuseFor([`Run nyxctl join on the other nodes first: ${manager.reason}`]);
+    if (configuration.version === 0) refuseFor([`Run nyxctl join ADDRESS on the other nodes first: ${manager.reason}`]);
     return exclusively(handover, options.has('undo') ? giveBack : takeOver);
   },
 };

@@ -256,7 +256,7 @@ function restoredNode({ nodes }: ClusterConfiguration, options: GivenOptions): s
       `The backup contains only the node ${listed(names)}. If other nodes joined after the backup was made, restoring it here would start a second copy of their services.`,
       {
         remedy:
-          'If other nodes have joined, replace this node with nyxctl join instead. Only if none has, or all of them are off for good, add --alone.',
+          'If other nodes have joined, replace this node with nyxctl join ADDRESS instead. Only if none has, or all of them are off for good, add --alone.',
       },
     );
   }
@@ -267,7 +267,7 @@ function restoredNode({ nodes }: ClusterConfiguration, options: GivenOptions): s
       `This host (${hostname()}) is not in the backup, which contains ${listed(names)}.`,
       {
         remedy:
-          'Give this host the link addresses of its node. If the cluster is running, use nyxctl invitation create and nyxctl join instead.',
+          'Give this host the link addresses of its node. If the cluster is running, use nyxctl invitation create and nyxctl join ADDRESS instead.',
       },
     );
   }

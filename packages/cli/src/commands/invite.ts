@@ -59,7 +59,7 @@ async function adviseOnReplacement(context: CommandContext, node: string): Promi
   terminal.note(`The new host will replace ${node}. Keep the old host off until the join has finished.`);
   if (devices.length > 0)
     terminal.note(
-      `Before the join, make sure that ${listed(devices)} will fence the new host: ${program} fence-device set`,
+      `Before the join, make sure that ${listed(devices)} will fence the new host: ${program} fence-device set DEVICE KEY=VALUE`,
     );
 }
 

@@ -122,7 +122,7 @@ function refuseOwnCluster(): void {
   if (own === null || own.nodes.length > 1) return;
   throw memberError(
     `${memberSentence(own.cluster)} It is the only node.`,
-    'To add another host to this cluster, run nyxctl join on that host. ' +
+    'To add another host to this cluster, run nyxctl join ADDRESS on that host. ' +
       `Only if this cluster and its services are not needed, erase it, and repeat the command: ${RESET_NODE_COMMAND}`,
   );
 }
@@ -238,7 +238,7 @@ export const join: Command = {
     );
     if (unfenced?.nextStep) terminal.print(`No fence device is configured yet. ${unfenced.nextStep.text}`);
     else if (names.length === 2 && status.fencing.devices.length === 0 && !status.witness)
-      terminal.print(`No resource starts yet. Next: ${program} fence-device add, or ${program} witness add`);
+      terminal.print(`No resource starts yet. Next: ${program} fence-device add --help, or ${program} witness add URL`);
     else terminal.print(terminal.styles.dim(`Next: ${program} status`));
     return EXIT.done;
   },

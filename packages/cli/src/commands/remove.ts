@@ -103,7 +103,7 @@ export const nodeRemove: Command = {
     terminal.print('  3. Set a new password for every user: nyxctl user password USER');
     terminal.print(`  4. Replace the API tokens that clients have sent to ${name}: nyxctl token list`);
     terminal.print(
-      '  5. Replace a site certificate and its key, and have the old one revoked: nyxctl certificate install',
+      '  5. Replace a site certificate and its key, and have the old one revoked: nyxctl certificate install --cert FILE --key FILE',
     );
     // Warn unless the node left gracefully. If it last ran the cluster alone, it can restart the services from its
     // stored state when it finds its peer powered off, and the cluster can no longer fence it. The cluster guards

@@ -108,7 +108,7 @@ function checkSelfFencing({ document, places, problems }: CheckContext): void {
     code: 'NYX_CONFIG_SELF_FENCING',
     message: t`self-fencing does not work with \`two-node\`: both nodes keep quorum in a network partition, so neither watchdog resets its node`,
     allowed: t`\`self-fencing: true\` with majority quorum (three or more nodes)`,
-    remedy: t`Remove \`watchdog\`, and add a witness with \`nyxctl witness add\`. Or configure fence devices.`,
+    remedy: t`Remove \`watchdog\`, and add a witness with \`nyxctl witness add URL\`. Or configure fence devices.`,
   });
 }
 

@@ -218,7 +218,7 @@ function refuseLastDevice(root: unknown, node: string): void {
     `Removing ${node} would remove the last fence device, and no resource starts without one.`,
     {
       remedy:
-        'First add a device for a remaining node: nyxctl fence-device add. Or remove the node and set `fencing: unfenced` in a single change: nyxctl config edit',
+        'First add a device for a remaining node: nyxctl fence-device add --help. Or remove the node and set `fencing: unfenced` in a single change: nyxctl config edit',
     },
   );
 }

@@ -24,8 +24,8 @@ ${timing ? `\ntiming: ${timing}\n` : ''}
 # The UDP port of the first link. Each further link uses the next port. Open them in the firewall between the nodes.
 ring-port: ${PORTS.ring}
 
-# Fencing powers off an unreachable node before its resources fail over. Add a device with nyxctl fence-device add.
-# No resource starts without a device or a witness (nyxctl witness add), unless this is set to unfenced.
+# Fencing powers off an unreachable node before its resources fail over. To add a device, see nyxctl fence-device add --help.
+# No resource starts without a device or a witness (nyxctl witness add URL), unless this is set to unfenced.
 # Then fencing is disabled, and a service can run on two nodes at once.
 fencing: ${isUnfenced ? 'unfenced' : '{}'}
 `;

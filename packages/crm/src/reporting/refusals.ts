@@ -181,7 +181,7 @@ const REFUSALS = {
       mayRun.length === 0
         ? t`cannot remove ${node} from the configuration: it has neither left the cluster nor been fenced`
         : t`cannot remove ${node} from the configuration: it may be running ${listed(mayRun)}`,
-    remedy: t`On ${node}, run: nyxctl daemon stop. If it does not respond, run: nyxctl node fence ${node}`,
+    remedy: t`On ${node}, run: nyxctl daemon stop. If it does not respond, fence it, which interrupts its services: nyxctl node fence ${node} --confirm=${node}`,
   }),
   'no-majority-after-change': ({ present }: { present: Names }) => ({
     code: 'NYX_CLUSTER_NODE_IN_USE',
@@ -201,7 +201,7 @@ const REFUSALS = {
   'change-not-written': ({ node, reason }: With<'node' | 'reason'>) => ({
     code: 'NYX_CLUSTER_NOT_DURABLE',
     message: t`${node} cannot write changes to its disk: ${reason}`,
-    remedy: t`Repair the disk of ${node}, and repeat the command. If the other nodes can run the cluster without ${node}, you can instead stop nyxd there, or run: nyxctl node fence ${node}`,
+    remedy: t`Repair the disk of ${node}, and repeat the command. If the other nodes can run the cluster without ${node}, you can instead stop nyxd there, or fence it, which interrupts its services: nyxctl node fence ${node} --confirm=${node}`,
   }),
   'target-unfit': ({ node, reason }: With<'node' | 'reason'>) => ({
     code: 'NYX_CLUSTER_NODE_UNFIT',
@@ -217,7 +217,7 @@ const REFUSALS = {
     code: 'NYX_CLUSTER_NODE_UNFIT',
     message: t`cannot stop ${resource}: ${reason}`,
     remedy: hasSuccessor
-      ? t`Repair ${node}, and repeat the command. If nyxctl status says that another node takes over, you can instead run: nyxctl node fence ${node}`
+      ? t`Repair ${node}, and repeat the command. If nyxctl status says that another node takes over, you can instead fence it, which interrupts its services: nyxctl node fence ${node} --confirm=${node}`
       : t`Repair ${node}, and repeat the command.`,
   }),
   'secret-unreadable': ({ node, resource, secret, reason }: With<'node' | 'resource' | 'secret' | 'reason'>) => ({

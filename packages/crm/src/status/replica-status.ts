@@ -127,7 +127,7 @@ function lostDiskWarnings(
     'NYX_CLUSTER_DATA_DISK_LOST',
     t`${node} has lost the backing disk of ${resource} and has no local copy of the data`,
     copies.some(({ disk, outdated }) => disk === 'UpToDate' && !outdated)
-      ? t`If the disk works again, run on ${node}: drbdadm attach ${name}. If you have replaced it, repeat nyxctl replicate there with the new disk. If you wrote DRBD's resource file yourself, enter the new disk in it instead, and run: drbdadm create-md ${name} && drbdadm attach ${name}`
+      ? t`If the disk works again, run on ${node}: drbdadm attach ${name}. If you have replaced it, repeat nyxctl replicate DISK DIRECTORY there with the new disk. If you wrote DRBD's resource file yourself, enter the new disk in it instead, and run: drbdadm create-md ${name} && drbdadm attach ${name}`
       : t`Do not erase the disk, because no other replica is up to date. Repair it, then run on ${node}: drbdadm attach ${name}`,
   );
   return [{ ...lost, problem: { identity: [lost.code, resource], nodes: [node] } }];

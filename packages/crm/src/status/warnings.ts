@@ -250,7 +250,7 @@ function missingDeviceWarnings({ state, configuration }: StatusInput): DetailedW
   const remedyFor = (name: string): string => {
     const command = fenceAddExample(name);
     return configuration.nodes.length === 2
-      ? t`Add a witness (nyxctl witness add) or a fence device, for example: ${command}`
+      ? t`Add a witness (nyxctl witness add URL) or a fence device, for example: ${command}`
       : t`Add a fence device, for example: ${command}`;
   };
   return state.nodes

@@ -315,7 +315,7 @@ export const CLUSTER_ERRORS = {
   NYX_CLUSTER_STATE_UNREADABLE: {
     meaning: 'The stored cluster state cannot be read, or has a format that this version of Nyx does not support.',
     remedy:
-      'Install the version of Nyx that wrote the file. If the file is damaged and another node is running the cluster, stop nyxd and move the file away; the node then gets the state from its peers. If no node has a readable state, create the cluster again with: nyxctl restore',
+      'Install the version of Nyx that wrote the file. If the file is damaged and another node is running the cluster, stop nyxd and move the file away; the node then gets the state from its peers. If no node has a readable state, create the cluster again with: nyxctl restore FILE',
   },
   NYX_CLUSTER_NODE_UNFIT: {
     meaning:
@@ -371,7 +371,7 @@ export const CLUSTER_ERRORS = {
     meaning:
       'A node accepted commands with a token, invitation or user that a separated node had removed. Their effects may remain.',
     remedy:
-      'Review the requests with nyxctl audit, and undo any unwanted change, such as a new user. Then end this warning with: nyxctl ack',
+      'Review the requests with nyxctl audit, and undo any unwanted change, such as a new user. Then end this warning with: nyxctl ack PROBLEM --reason TEXT',
   },
   NYX_CLUSTER_DISK_FULL: {
     meaning:

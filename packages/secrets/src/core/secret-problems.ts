@@ -12,7 +12,10 @@ export function secretProblems(
 ): NodeProblem[] {
   const { name, version, isRemoved, state } = own;
   if (version === '') return [];
-  const command = name === SITE_CERTIFICATE_SECRET ? 'nyxctl certificate install' : `nyxctl secret set ${name}`;
+  const command =
+    name === SITE_CERTIFICATE_SECRET
+      ? 'nyxctl certificate install --cert FILE --key FILE'
+      : `nyxctl secret set ${name}`;
   // A new version ends an acknowledgment.
   const problem = (nodes: readonly string[], message: string, remedy = t`Set the value again: ${command}`) => [
     { code: 'NYX_HOST_SECRET_OUTDATED', message, remedy, nodes, subject: `${name} ${version}` },
