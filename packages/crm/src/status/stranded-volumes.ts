@@ -16,12 +16,14 @@ type Cluster = Pick<StatusInput, 'state' | 'configuration'>;
 
 /** Returns the volume's peers if they are all gone and the replica on `node` waits for them. Otherwise returns `null`. */
 function waitOf(cluster: ConfiguredState, disk: ReplicatedDisk, { name: node, replicas }: NodeRecord) {
-  const { state } = cluster;
+  const { state, configuration } = cluster;
   const copy = replicas.find(({ name }) => name === disk.name);
   if (!copy || copy.connection === 'Connected' || mayBePromotedAt(state, disk.primitive, node)) return null;
   if (copy.disk === 'UpToDate' && (claimantOf(state, disk.resource) ?? node) === node) return null;
   const peers = replicaPeers(cluster, disk, node);
-  if (peers.length === 0 || !peers.every(isGone) || !isVolumeManaged(cluster, disk, node)) return null;
+  // Without fencing, a dead peer stays lost.
+  const isAbsent = (peer: NodeRecord) => isGone(peer) || (peer.condition === 'lost' && !configuration.fencing.enabled);
+  if (peers.length === 0 || !peers.every(isAbsent) || !isVolumeManaged(cluster, disk, node)) return null;
   return {
     disk,
     node,

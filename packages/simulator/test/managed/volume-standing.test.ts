@@ -1,7 +1,7 @@
 /** Tests what the cluster remembers of a DRBD disk beyond the disk's own state (decision 0108). */
 import type { InputBody } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
-import { ARBITERS, ReferenceCluster } from '../../src/managed/matrix/reference-cluster.ts';
+import { ARBITERS, ReferenceCluster, referenceDocument } from '../../src/managed/matrix/reference-cluster.ts';
 import type { ManagedHost } from '../../src/managed/world/managed-host.ts';
 
 type Copy = Extract<InputBody, { type: 'copies' }>['copies'][number];
@@ -132,3 +132,14 @@ it.each(ARBITERS)(
     expect(status()?.overrides).toMatchObject([{ kind: 'promotion', node: 'node-2' }]);
   },
 );
+
+it('without fencing, the status names the last resort although the peer is only lost', () => {
+  const run = new ReferenceCluster('bmc', 'node-1');
+  const unfenced = 'fencing: unfenced\noptions: { accept-data-loss: true }\n';
+  const document = referenceDocument('bmc').replace(/^fencing:\n( .*\n)+/m, unfenced);
+  perform(run, { type: 'configure', document, origin: 'test' });
+  perform(run, { type: 'standby', nodes: [run.idle.name], stopServices: true });
+  killActive(run);
+  perform(run, { type: 'unstandby', nodes: [run.idle.name] });
+  expect(run.idle.manager?.core.status().verdict.problems[0]?.nextStep?.text).toMatch(/^Start node-1.*last resort/);
+});

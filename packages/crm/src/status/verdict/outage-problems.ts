@@ -47,8 +47,9 @@ export function withOutages(facts: HealthFacts, problems: readonly ProblemDraft[
     return [{ id, condition, cause, state, isCritical }];
   });
   const blocking = problems.filter(({ kind }) => kind === 'quorum' || kind === 'fencing' || kind === 'node');
-  const blockerOf = ({ cause }: (typeof outages)[number]): ProblemDraft | undefined => {
-    const node = cause && awaitedNode(cause);
+  const blockerOf = ({ id, cause }: (typeof outages)[number]): ProblemDraft | undefined => {
+    // The problem of the absent node would hide the advice about its data.
+    const node = cause && !facts.recoveryAdviceFor(id) && awaitedNode(cause);
     const blocker = blocking.find(({ kind, nodes }) => kind === 'quorum' || (node && nodes?.includes(node)));
     // A cleanup or a restart cannot help on an unfit node.
     const place = cause && 'node' in cause ? cause.node : '';
