@@ -46,7 +46,7 @@ import { may } from './replicated/rules/authority.ts';
 import { owesPowerOn } from './replicated/rules/departure.ts';
 import { isMembershipDurableFor } from './replicated/rules/durability.ts';
 import { type ClusterState, isNodeOnline, plannedRevision } from './replicated/state/cluster-state.ts';
-import { findIncident } from './replicated/state/incidents.ts';
+import { findOpenIncident } from './replicated/state/incidents.ts';
 import { mayRunSomething } from './replicated/state/instance-queries.ts';
 import { renderEntry } from './reporting/catalog.ts';
 import { clusterModel, wallClock } from './scheduling/cluster-model.ts';
@@ -267,7 +267,7 @@ export class ManagerCore {
       case 'copies':
         return this.#reports.noteConditions({ copies: [...input.copies] }, this.#effects);
       case 'client-probe':
-        return this.#reports.probes.take(input, this.#epochMs);
+        return this.#reports.probes.take(input, this.#nowMs);
       case 'swept':
         this.#localWork.resume(input.launched, this.#effects);
         return this.#reports.noteSwept(this.#effects);
@@ -503,7 +503,8 @@ export class ManagerCore {
       silentMs: (name) => this.#ring.silentForMs(name, this.#nowMs),
       isGivingUp: () => this.#isGivingUp,
       ownImpairment: this.#impairment ?? this.#checkpoint.impairment,
-      silenceSince: (service, sinceMs) => this.#reports.probes.silenceSince(service, sinceMs),
+      silenceSince: (service, sinceMs) =>
+        this.#reports.probes.silenceSince(service, this.#nowMs + sinceMs - this.clusterMs),
       isFrozen: this.#freeze.isFrozen,
       idPrefix: `${this.#options.self.name}-${this.#options.startId}`,
     };
@@ -582,7 +583,7 @@ export class ManagerCore {
 
   /** The recovery of the service that is waiting for a response to the client probe. */
   recoveredMs(service: string): number | null {
-    const read = () => findIncident(reportingOf(this.state).incidents, service)?.recoveredMs ?? null;
+    const read = () => findOpenIncident(reportingOf(this.state).incidents, service)?.recoveredMs ?? null;
     return guarded(this.state, 'reading an incident', read);
   }
 

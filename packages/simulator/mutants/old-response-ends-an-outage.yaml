@@ -3,6 +3,6 @@ caught-by: --cluster --scenario clients --seeds 60 --from 2
 edits:
   - file: packages/crm/src/health/services.ts
     find: |
-      awaitsResponse(state, id)
+      awaitsResponse(view, id)
     replace: |
       false

@@ -4,7 +4,7 @@ import { joinClauses, t } from '@nyx/foundation';
 import type { ProbeDetail, ProbeFinding } from '../replicated/messages/alert-messages.ts';
 import { reportingOf } from '../replicated/reporting/journal.ts';
 import { type ClusterState, type ConfiguredState, isNodeOnline } from '../replicated/state/cluster-state.ts';
-import { findIncident } from '../replicated/state/incidents.ts';
+import { findOpenIncident } from '../replicated/state/incidents.ts';
 import { LONG_SILENCE_MS, probeResultOf } from '../replicated/state/probe-results.ts';
 
 /** A probe counts as silent after this long without a response. It can miss a shorter interruption. */
@@ -35,10 +35,8 @@ export function compareProbes(state: ClusterState, service: string, isRunning: b
   if (isRunning ? silentOn.length === 0 : !isAnswered || silentOn.length > 0) return null;
   const finding = !isRunning ? 'served' : isAnswered ? 'partly-answered' : 'unanswered';
   // An outage that only the probes have found goes on after a restart of a manager, or a change of the address.
-  const isOngoing = reportingOf(state).incidents.some(
-    ({ subject, isSudden, causeSeq, endedMs }) =>
-      subject === service && isSudden && causeSeq === null && endedMs === null,
-  );
+  const incident = findOpenIncident(reportingOf(state).incidents, service);
+  const isOngoing = incident?.origin === 'unplanned' && incident.causeSeq === null;
   // A confirmed silence stays confirmed when it spreads to more nodes, or fewer.
   const isConfirmed =
     (finding === 'unanswered' && isOngoing) ||
@@ -47,6 +45,10 @@ export function compareProbes(state: ClusterState, service: string, isRunning: b
     );
   return { finding, isConfirmed, silentOn };
 }
+
+/** Returns the cluster time since which the probes of all nodes have been silent, once the DC has confirmed that. */
+export const unansweredSinceMs = (state: ClusterState, service: string): number | undefined =>
+  reportingOf(state).probeFindings.find((each) => each.service === service && each.finding === 'unanswered')?.sinceMs;
 
 export type NodeProbe = ProbeDetail & { readonly node: string };
 
@@ -69,11 +71,18 @@ export function describeProbeFailure({ state, configuration }: ConfiguredState, 
 }
 
 /**
- * Whether the service has an outage, and counts as answered only because of requests from before its recovery. Within
- * {@link PROBE_GAP_MS}, each probe either confirms the recovery or becomes silent.
+ * Whether the service has an outage, and its probe has no result from after its recovery. Within {@link PROBE_GAP_MS}, each
+ * probe either confirms the recovery or becomes silent.
  */
-export function awaitsResponse(state: ClusterState, service: string): boolean {
-  const incident = findIncident(reportingOf(state).incidents, service);
-  if (incident?.endedMs !== null || probeResultOf(state, service) !== 'answered') return false;
-  return !probesOf(state, service).some(({ recoveredMs }) => recoveredMs === incident.recoveredMs);
+export function awaitsResponse({ state, configuration }: ConfiguredState, service: string): boolean {
+  const incident = findOpenIncident(reportingOf(state).incidents, service);
+  if (!incident || !configuration.clients.some((each) => each.service === service)) return false;
+  const [result, probes] = [probeResultOf(state, service), probesOf(state, service)];
+  // A new manager has no result yet. A probe without an address never gets one.
+  if (result === null)
+    return incident.lastHealthyMs !== null && probes.every(({ lookupError }) => lookupError === null);
+  return (
+    result === 'answered' &&
+    !probes.some(({ recoveredMs }) => recoveredMs !== null && recoveredMs === incident.recoveredMs)
+  );
 }

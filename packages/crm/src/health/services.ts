@@ -20,6 +20,7 @@ import { t } from '@nyx/foundation';
 import type { ClusterModel } from '@nyx/scheduler';
 import type { PartitionRole } from '../replicated/agreement/primary-component.ts';
 import { isOnline } from '../replicated/machines/node-machine.ts';
+import type { ServiceIncident } from '../replicated/messages/alert-messages.ts';
 import type { PrimitiveActivity } from '../replicated/model/activity.ts';
 import { isFault, originOf, unfitSeq } from '../replicated/reporting/causes.ts';
 import { entriesAbout, entriesOfKind, findEntry, reportingOf, seqAt } from '../replicated/reporting/journal.ts';
@@ -39,7 +40,7 @@ import {
 } from '../replicated/state/cluster-state.ts';
 import { listFailures } from '../replicated/state/failures.ts';
 import { hasExitedUnmonitored, isUnfit } from '../replicated/state/fitness.ts';
-import { findIncident, type ServiceIncident } from '../replicated/state/incidents.ts';
+import { findOpenIncident, isOpen, isRoutine, isUnplanned } from '../replicated/state/incidents.ts';
 import { findInstance } from '../replicated/state/instance.ts';
 import {
   hasLaunchFailure,
@@ -59,10 +60,17 @@ import {
   awaitsResponse,
   compareProbes,
   describeProbeFailure,
-  FINDING_DELAY_MS,
   PROBE_GAP_MS,
   type ProbeComparison,
+  unansweredSinceMs,
 } from './client-probes.ts';
+import {
+  isRequest,
+  msSinceLastHealthy,
+  msSinceLastHeard,
+  requestBeforeSilence,
+  versionBeforeOutage,
+} from './outage-evidence.ts';
 import { resourceWait } from './resource-waits.ts';
 import { awaitsFirstStart, isNewResource, reportedActivity } from './routine-work.ts';
 import { unavailability, unavailableNodes } from './unavailable-nodes.ts';
@@ -79,8 +87,12 @@ export type ServiceHealth =
   /** The service need not run. `stop` is present if it was running until the current transition. */
   | { readonly is: 'stopped'; readonly stop?: { readonly causeSeq: number | null } }
   | { readonly is: 'maintenance'; readonly lastSeenOn?: readonly string[] }
-  | (Pick<ServiceIncident, 'node' | 'causeSeq' | 'isSudden' | 'isUncertain'> & {
+  | (Pick<ServiceIncident, 'node' | 'causeSeq'> & {
       readonly is: 'down';
+      /** No operator has requested it. */
+      readonly isSudden: boolean;
+      /** The only evidence is that the service's node is unreachable. The service may still be running there. */
+      readonly isUncertain: boolean;
       /** How long ago the service was last known to be up, or `null` if that is unknown. */
       readonly lastUpAgoMs: number | null;
       /** `null` for a problem other than an outage. */
@@ -124,6 +136,8 @@ export interface ResourceAssessment {
   readonly unplannedOutage?: ServiceHealth | undefined;
   /** The members with `is-managed: false`. */
   readonly unmanaged: readonly string[];
+  /** The version of the configuration that would undo the cause of its outage, and nothing else. */
+  readonly rollbackVersion?: number | undefined;
   /** How its client probe contradicts its resources, if it does. */
   readonly probe?: ProbeComparison;
   /** Why its resources are down, if it is up only because it answers its probe. */
@@ -135,14 +149,13 @@ export interface ResourceAssessment {
  * outage goes on when an operator stops the service, so that its cause and the result of fencing are still reported.
  */
 export function assessServices(
-  { state }: ServiceView,
+  view: ServiceView,
   assessments: ReadonlyMap<string, ResourceAssessment>,
 ): ReadonlyMap<string, ServiceHealth> {
+  const { state } = view;
   const changes = new Map(reportingOf(state).work.changes.map((change) => [change.service, change]));
   const ongoing = new Set(
-    reportingOf(state).incidents.flatMap(({ subject, isSudden, endedMs }) =>
-      isSudden && endedMs === null ? subject : [],
-    ),
+    reportingOf(state).incidents.flatMap((each) => (isUnplanned(each) && isOpen(each) ? each.subject : [])),
   );
   const justStopped = new Set(state.transition.stopped.map(({ resource }) => resource));
   const healthOf = (
@@ -150,7 +163,7 @@ export function assessServices(
     { health, isCritical, stopped, unplannedOutage, nodes, probe }: ResourceAssessment,
   ): ServiceHealth => {
     // An outage lasts until the service answers, which may be later than the end of its start.
-    if (health.is === 'up' && awaitsResponse(state, id)) return { is: 'unknown', isRecovering: true };
+    if (health.is === 'up' && awaitsResponse(view, id)) return { is: 'unknown', isRecovering: true };
     if (health.is === 'up')
       return probe?.finding === 'unanswered' ? { is: 'unknown' } : { ...health, stoppedMembers: [...stopped.keys()] };
     const change = changes.get(id);
@@ -163,13 +176,19 @@ export function assessServices(
   return new Map([...assessments].map(([id, assessment]) => [id, healthOf(id, assessment)]));
 }
 
+export const hasFailedToStart = (cause: OutageCause | null): boolean =>
+  cause?.type === 'failed' && (cause.operation === 'start' || cause.operation === 'promote');
+
 /** Completes an outage with the first fault or command that led to it. */
 function withCause(
   state: ClusterState,
   health: ServiceHealth & { readonly is: 'down' },
   change: ReportingData['work']['changes'][number] | undefined,
 ): ServiceHealth {
-  const causeSeq = originOf(state, health.causeSeq) ?? change?.causeSeq ?? null;
+  // The outage began with the request's stops, even if those were too quick for a review.
+  const followsRequest =
+    hasFailedToStart(health.cause) && change?.wasRunning && isRequest(findEntry(state, change.causeSeq));
+  const causeSeq = followsRequest ? change.causeSeq : (originOf(state, health.causeSeq) ?? change?.causeSeq ?? null);
   const entry = findEntry(state, causeSeq);
   if (health.isSudden || (health.cause?.type !== 'stopped' && health.cause?.type !== 'no-node')) {
     const isRequested = health.cause?.type === 'unanswered' && entry !== undefined && !isFault(entry);
@@ -189,7 +208,7 @@ export function assessResources(view: ServiceView, model: ClusterModel): Readonl
   inheritOutages(view, healths, stops);
   const unplanned = new Set(
     reportingOf(state)
-      .incidents.filter(({ isSudden, isAlerted }) => isSudden || isAlerted)
+      .incidents.filter((each) => !isRoutine(each))
       .map(({ subject }) => subject),
   );
   const assess = (id: string, members: readonly PlacedPrimitive[]): ResourceAssessment => {
@@ -223,6 +242,7 @@ export function assessResources(view: ServiceView, model: ClusterModel): Readonl
       unplannedOutage: members
         .map(({ primitive }) => healths.get(primitive.id))
         .find((each) => each?.is === 'down' && (each.isSudden || each.cause?.type === 'failed')),
+      rollbackVersion: versionBeforeOutage(state, id),
       unmanaged: members.filter(({ meta }) => !meta.isManaged).map(({ primitive }) => primitive.id),
     };
   };
@@ -275,17 +295,20 @@ function withProbe(
   if (!probe.isConfirmed || probe.finding === 'partly-answered') return { ...assessment, probe };
   if (health.is === 'down') return asServed({ ...assessment, probe }, places);
   const isSudden = health.is === 'up' && stopped.size === 0;
-  const incident = findIncident(reportingOf(state).incidents, id);
-  const isSinceStart = incident?.endedMs === null && !incident.isSudden && incident.causeSeq !== null;
+  const sinceMs = unansweredSinceMs(state, id) ?? view.clusterMs;
+  // A quick restart opens no incident, because the DC reviews no service between its steps.
+  const requestSeq = requestBeforeSilence(view, id, sinceMs);
+  const incident = findOpenIncident(reportingOf(state).incidents, id);
+  const isSinceStart = incident ? !isUnplanned(incident) && incident.causeSeq !== null : requestSeq !== null;
   const failure = describeProbeFailure(view, id);
-  const lastUpAgoMs = PROBE_GAP_MS + FINDING_DELAY_MS.unanswered;
+  const lastUpAgoMs = PROBE_GAP_MS + view.clusterMs - sinceMs;
   return {
     ...assessment,
     probe,
     health: {
       ...OUTAGE,
       node,
-      causeSeq: isUnfit(findNode(state, node)) ? unfitSeq(state, node) : null,
+      causeSeq: isUnfit(findNode(state, node)) ? unfitSeq(state, node) : requestSeq,
       isSudden,
       lastUpAgoMs,
       cause: { type: 'unanswered', node, isUnmonitored: health.is === 'maintenance', isSinceStart, failure },
@@ -484,17 +507,17 @@ function assessDownMember(
   // A lost peer says nothing about an instance that was serving on a node whose manager has restarted.
   const wasServing = (node: NodeRecord): boolean =>
     mayRunThere(node) && (!mustBePromoted || names.some((name) => findInstance(state, name, node.name)?.wasPromoted));
-  const isOpen = lost ? unprobed.some(wasServing) : unprobed.length > 0 || state.nodes.some(isCatchingUpUncertain);
+  const isInDoubt = lost ? unprobed.some(wasServing) : unprobed.length > 0 || state.nodes.some(isCatchingUpUncertain);
   // The probe with which an attempt begins casts no doubt on the outage.
   const isAttempt = isInAttempt(state, placed.primitive.id) && !unprobed.some(mayRunThere);
-  if (!isFailed && isOpen && !isAttempt) return { is: 'unknown' };
+  if (!isFailed && isInDoubt && !isAttempt) return { is: 'unknown' };
   const places = mustBePromoted ? state.lastPromoted : state.lastNode;
   const node = lost?.name ?? names.map((name) => places[name]).find((name) => name !== undefined) ?? null;
   const record = node === null ? undefined : findNode(state, node);
   const isLostOrFenced = record !== undefined && wasLostWithNode(state, names, record);
   const ranBefore = names.some((name) => reportingOf(state).work.ranBefore.includes(name));
   const failure = isFailed ? lastFailure(state, names) : undefined;
-  const sinceStopMs = ranBefore && !isFailed ? null : msSinceLastHealthy(failure);
+  const sinceStopMs = ranBefore && !isFailed ? null : msSinceLastHealthy(view, placed, failure);
   const restartSeq = ranBefore
     ? (entriesOfKind(state, 'quorum').findLast(({ data }) => data.fromDisk === true)?.seq ?? null)
     : null;
@@ -508,7 +531,7 @@ function assessDownMember(
     isSudden: isFailed || isLostOrFenced || ranBefore,
     isUncertain:
       mayRunElsewhere || (lost !== undefined && (configuration.fencing.enabled || inGracePeriod.includes(lost.name))),
-    lastUpAgoMs: isLostOrFenced ? silenceOf(state, record) : sinceStopMs,
+    lastUpAgoMs: isLostOrFenced ? msSinceLastHeard(view, placed, record.name) : sinceStopMs,
     cause: outageCause(view, { placed, names, lost, record, isFailed }),
   };
 }
@@ -523,24 +546,8 @@ function wasLostWithNode(state: ClusterState, names: readonly string[], { name, 
   return last?.kind !== 'operation-finished' || last.data.operation !== 'stop';
 }
 
-/** Returns how long a node had been unreachable when it was declared lost. The result of fencing can come before that. */
-function silenceOf(state: ClusterState, { name }: NodeRecord): number | null {
-  const last = entriesOfKind(state, 'node-lost', 'node-joined').findLast(({ node }) => node === name);
-  const fencing = findEntry(state, seqAt(state, `node ${name}`));
-  const silentMs = last?.kind === 'node-lost' ? last.data.silentMs : fencing?.data.agentMs;
-  return typeof silentMs === 'number' ? silentMs : null;
-}
-
 const lastFailure = (state: ClusterState, names: readonly string[]): StoredEntry | undefined =>
   entriesAbout(state, names).findLast(({ kind }) => kind === 'failure');
-
-/**
- * A failed resource was last known to be healthy one monitor interval ago, unless a kernel event reported the failure.
- */
-function msSinceLastHealthy(failure: StoredEntry | undefined): number {
-  const { trigger, intervalMs } = failure?.data ?? {};
-  return trigger === 'interval' && typeof intervalMs === 'number' ? intervalMs : 0;
-}
 
 interface Absence {
   readonly placed: PlacedPrimitive;

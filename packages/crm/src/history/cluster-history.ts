@@ -191,9 +191,10 @@ export const clusterHistory = (source: Source, saved: Saved): ClusterHistory => 
       events: events.map(renderEntry),
     };
   },
+  // Saved events keep their cluster time, by which they are grouped again.
   outagesToSave: (count) =>
     selectOutages(
       grouped(source, saved).map(({ group }) => group),
       count,
-    ).map((entries) => entries.map(renderEntry)),
+    ).map((entries) => entries.map((entry) => ({ ...entry, ...renderEntry(entry) }))),
 });

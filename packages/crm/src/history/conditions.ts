@@ -186,6 +186,6 @@ export function conditionHolds(key: string, state: ClusterState, configuration: 
     case 'launch':
       return state.instances.some((each) => each.node === first && each.resource === rest[0] && each.launchFailure);
     default:
-      return reportingOf(state).incidents.some(({ subject, endedMs }) => subject === key && endedMs === null);
+      return reportingOf(state).incidents.some((each) => each.subject === key && each.state !== 'ended');
   }
 }

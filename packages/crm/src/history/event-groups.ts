@@ -24,7 +24,10 @@ export interface EventGroup {
 const isLinkEvent = ({ kind }: StoredEntry): boolean => kind === 'link-down' || kind === 'link-up';
 const isNewFault = (entry: StoredEntry): boolean =>
   entry.kind === 'failure' || (entry.kind === 'node-lost' && entry.data.fenced !== true);
-const hasEnded = ({ endMs }: ServiceOutage, entry: StoredEntry): boolean => endMs !== null && endMs < eventMs(entry);
+/** Events are compared by cluster time, because each has the wall clock of another node. */
+const timeOf = (entry: StoredEntry): number => entry.clusterMs ?? eventMs(entry);
+const hasEnded = ({ endMs, endClusterMs }: ServiceOutage, entry: StoredEntry): boolean =>
+  endMs !== null && (endClusterMs ?? endMs) < timeOf(entry);
 const isRecovered = ({ outages }: EventGroup, entry: StoredEntry): boolean =>
   outages.length > 0 && outages.every((outage) => hasEnded(outage, entry));
 
@@ -36,7 +39,7 @@ function causesFirst(entries: readonly StoredEntry[]): StoredEntry[] {
       (entry.kind === 'node-lost' || entry.kind === 'node-left') &&
       entry.data.managerOnly !== true &&
       (other.kind === 'link-down' || ['quorum-changed', 'promotion-claimed'].includes(other.code)) &&
-      eventMs(entry) - eventMs(other) < SAME_FAULT_MS;
+      timeOf(entry) - timeOf(other) < SAME_FAULT_MS;
     ordered.splice(ordered.findLastIndex((other) => !isSymptom(other)) + 1, 0, entry);
   }
   return ordered;
@@ -108,7 +111,7 @@ class Grouping {
     if (cause?.entry.kind === 'operation-started') return [cause.group];
     const byCondition = ties.map(({ key, withinMs }) => {
       const last = this.#conditions.get(key);
-      return this.#holder(key) ?? (last && Math.abs(eventMs(entry) - last.lastMs) <= withinMs ? last.group : undefined);
+      return this.#holder(key) ?? (last && Math.abs(timeOf(entry) - last.lastMs) <= withinMs ? last.group : undefined);
     });
     const isOfOneService = entry.resource !== null || typeof entry.parameters.resource === 'string';
     const [service] = isOfOneService ? this.#servicesOf(entry) : [];
@@ -125,7 +128,7 @@ class Grouping {
     holder?.open.delete(key);
     if (effect === 'begins') group.open.add(key);
     else if (holder) holder.recoveredMs = eventMs(entry);
-    this.#conditions.set(key, { group, lastMs: eventMs(entry) });
+    this.#conditions.set(key, { group, lastMs: timeOf(entry) });
   }
 
   #noteWork(entry: StoredEntry, group: EventGroup): void {

@@ -2,7 +2,9 @@
  * Lists the outage records. The DC keeps a record in the replicated state while the outage lasts, and writes it to the
  * event log when it has ended.
  */
-import { isOutage, outagePeriodOf, type ServiceIncident } from '../replicated/state/incidents.ts';
+
+import type { ServiceIncident } from '../replicated/messages/alert-messages.ts';
+import { isOutage, isUncertain, outagePeriodOf } from '../replicated/state/incidents.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import type { OutagePeriod } from '../reporting/service-events.ts';
 import { namedIn } from './event-subjects.ts';
@@ -31,6 +33,6 @@ export function serviceOutages(entries: readonly StoredEntry[], current: readonl
       for (const service of namedIn(entry, 'resource')) alerts.set(service, [...(alerts.get(service) ?? []), entry]);
   }
   for (const incident of current.filter((each) => isOutage(each, outagePeriodOf(each))))
-    add(outagePeriodOf(incident), !incident.isUncertain || incident.endedMs !== null, []);
+    add(outagePeriodOf(incident), !isUncertain(incident), []);
   return outages;
 }

@@ -13,7 +13,7 @@ const SILENCE_TIMER = 'client-probes/silence/';
 
 interface Probe {
   last: ProbeChange;
-  /** The wall-clock time of the first response. Earlier outages were not measured. */
+  /** The monotonic time of the first response. Earlier outages were not measured. */
   firstAnswerMs: number | null;
   gaps: readonly { readonly untilMs: number; readonly silentMs: number }[];
 }
@@ -31,7 +31,7 @@ export class ClientProbes {
     this.#replica = replica;
   }
 
-  take(change: ProbeChange, epochMs: number): void {
+  take(change: ProbeChange, nowMs: number): void {
     const { service, isAnswered, silentMs } = change;
     const known = this.#probes.get(service);
     const probe = known && isSameProbe(known.last, change) ? known : { last: change, firstAnswerMs: null, gaps: [] };
@@ -39,12 +39,12 @@ export class ClientProbes {
     this.#probes.set(service, probe);
     probe.last = change;
     if (!isAnswered || wasAnswered) return;
-    if (probe.firstAnswerMs === null) probe.firstAnswerMs = epochMs;
-    else probe.gaps = [...probe.gaps, { untilMs: epochMs, silentMs }].slice(-GAPS_MAX);
+    if (probe.firstAnswerMs === null) probe.firstAnswerMs = nowMs;
+    else probe.gaps = [...probe.gaps, { untilMs: nowMs, silentMs }].slice(-GAPS_MAX);
   }
 
   /**
-   * Returns the total length of the gaps in the service's responses that ended after the wall-clock time `sinceMs`.
+   * Returns the total length of the gaps in the service's responses that ended after the monotonic time `sinceMs`.
    * Returns `null` if this node has not had responses both before that time and now.
    */
   silenceSince(service: string, sinceMs: number): number | null {

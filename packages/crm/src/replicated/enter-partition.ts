@@ -22,6 +22,7 @@ import {
   recordAlertsOfOthers,
   recordAlertsShared,
   recordBookmark,
+  recordMissedTime,
   recordUsedNumbers,
   recordUsesChecked,
   writeEntry,
@@ -89,6 +90,7 @@ export function enterPartition(context: ApplyContext, entry: PartitionEntry): vo
   expireOwnership(state);
   announceConditions(state, writer, source.silentMs);
   recordUsesChecked(state);
+  if (!agreement.live) recordMissedTime(context);
   recordAlertsOfOthers(context, summaries, agreement.live);
   if (agreement.partitionRole === 'primary') becomePrimary(context, names, recoveries);
   // Commit the stored proposals without waiting for disks. They may have been acknowledged, so a member that cannot

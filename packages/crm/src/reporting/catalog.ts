@@ -39,7 +39,11 @@ interface CodedEvent {
 }
 
 /** An entry of the replicated journal. */
-export type StoredEntry = Omit<JournalEntry, 'message' | 'code' | 'parameters'> & CodedEvent;
+export type StoredEntry = Omit<JournalEntry, 'message' | 'code' | 'parameters'> &
+  CodedEvent & {
+    /** The cluster time at which it was logged. Clients do not get it. */
+    readonly clusterMs?: number;
+  };
 
 const TEMPLATES = new Map<string, Template<never>>(CATALOG_PARTS.flatMap((part) => Object.entries(part)));
 
@@ -66,7 +70,7 @@ export const withActualTime = (entry: StoredEntry): StoredEntry =>
   typeof entry.data.happenedAt === 'string' ? { ...entry, at: entry.data.happenedAt } : entry;
 
 /** Returns the entry as clients see it, with its text. */
-export const renderEntry = (entry: StoredEntry): JournalEntry => ({
+export const renderEntry = ({ clusterMs: _, ...entry }: StoredEntry): JournalEntry => ({
   ...withActualTime(entry),
   message: messageOf(entry),
 });

@@ -161,6 +161,8 @@ export interface OutagePeriod {
   readonly startMs: number;
   /** `null` while it lasts. */
   readonly endMs: number | null;
+  /** The end in cluster time, which orders it among the events of other nodes. */
+  readonly endClusterMs?: number;
   /** `null` if it is unknown, and while it lasts. */
   readonly downtimeMs: number | null;
   readonly isEstimated: boolean;

@@ -5,9 +5,8 @@ import type { Countdown } from '@nyx/contract';
 import { t } from '@nyx/foundation';
 import { absenceTimeoutMs } from '../dc/fencing/absence-watch.ts';
 import { fencingObstacle } from '../health/readiness.ts';
-import { eventMs } from '../history/event-subjects.ts';
 import { toEpochMs } from '../replicated/messages/moment.ts';
-import { findEntry, seqAt } from '../replicated/reporting/journal.ts';
+import { entryAgeMs, findEntry, seqAt } from '../replicated/reporting/journal.ts';
 import { findNode } from '../replicated/state/cluster-state.ts';
 import { mayRunSomething } from '../replicated/state/instance-queries.ts';
 import { isInAttempt, nextAttemptMs } from '../replicated/state/retries.ts';
@@ -29,7 +28,7 @@ export function countdownFor(input: StatusInput, name: string): Countdown | null
   const node = findNode(state, name);
   const absence = node && findEntry(state, seqAt(state, `node ${node.name}`));
   if (!node || !absence || !configuration || !isCurrent) return null;
-  const noticedMs = eventMs(absence);
+  const noticedMs = input.epochMs - entryAgeMs(absence, input.clusterMs);
   if (node.condition === 'manager-gone' && mayRunSomething(state, configuration, name)) {
     const endsAt = isoTime(noticedMs + absenceTimeoutMs('manager-gone', configuration));
     return { label: t`Time left for the manager to return`, endsAt };

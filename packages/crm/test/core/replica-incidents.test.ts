@@ -3,6 +3,7 @@
 import { completeProblem, nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
 import { assert } from '@nyx/foundation';
 import { expect, test } from 'vitest';
+import { reportsOf } from '../../src/dc/alerts/incident-reports.ts';
 import { reviewIncidents } from '../../src/dc/alerts/incidents.ts';
 import { assessProblems } from '../../src/dc/alerts/problem-review.ts';
 import { cachingEnvironment } from '../../src/environment.ts';
@@ -18,6 +19,8 @@ const PROBLEMS = {
   standby: problem('standby', { kind: 'standby', nodes: ['beta'] }),
   diskless: problem('diskless', { kind: 'data', code: 'NYX_CLUSTER_DATA_DISK_LOST', nodes: ['beta'] }),
   parted: problem('parted', { kind: 'data', code: 'NYX_CLUSTER_DATA_PARTED' }),
+  servedHere: problem('served', { kind: 'outage', nodes: ['alpha'] }),
+  servedThere: problem('served', { kind: 'outage', nodes: ['beta'] }),
   link: problem('link', { kind: 'link', nodes: ['alpha', 'beta'] }),
 };
 type Name = keyof typeof PROBLEMS;
@@ -35,10 +38,11 @@ function alertsOf(...phases: readonly Phase[]): readonly string[] {
     for (const endMs = nowMs + seconds * 1000; nowMs < endMs; nowMs += 5000) {
       const problems = names.map((name) => PROBLEMS[name]);
       const { healths, alertable } = assessProblems(view, problems);
-      const review = reviewIncidents(reporting.incidents, healths, nowMs, (notedMs) => nowMs - notedMs);
+      const review = reviewIncidents(reporting.incidents, healths, { epochMs: nowMs, clusterMs: nowMs });
       const replaced = [...review.ended, ...review.incidents].map(({ subject }) => subject);
       const kept = reporting.incidents.filter(({ subject }) => !replaced.includes(subject));
-      reporting.incidents = [...kept, ...review.incidents];
+      const facts = { healths, alertable, problems, problemsNow: () => problems };
+      reporting.incidents = [...kept, ...reportsOf({ ...view, silenceSince: () => null }, review, facts).incidents];
       alerts.push(...review.outagesToReport.map(({ subject }) => `${phase}: ${alertable.get(subject)?.summary}`));
       alerts.push(...review.recoveriesToReport.map(() => `${phase}: resolved`));
     }
@@ -73,4 +77,11 @@ test.each(FAULTS)('%s does not resolve an earlier alert about the outdated repli
 
 test('a failed link does not hide that replication stops later', () => {
   expect(alertsOf([120, 'link'], [120, 'outdated', 'link']).slice(0, 2)).toEqual(['0: link.', '1: outdated.']);
+});
+
+test('a problem that moves to another node is not resolved while its summary still holds', () => {
+  expect(alertsOf([120, 'servedHere'], [40, 'servedThere'])).toEqual([
+    `0: ${PROBLEMS.servedHere.summary}`,
+    '2: resolved',
+  ]);
 });

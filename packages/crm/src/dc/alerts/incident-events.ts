@@ -4,10 +4,10 @@ import type { HealthProblem } from '@nyx/contract';
 import { kindOfProblem } from '@nyx/contract/problems';
 import { joinSentences, t } from '@nyx/foundation';
 import type { ServiceHealth } from '../../health/services.ts';
-import type { IncidentUpdate } from '../../replicated/messages/alert-messages.ts';
+import type { IncidentUpdate, ServiceIncident } from '../../replicated/messages/alert-messages.ts';
 import { findEntry } from '../../replicated/reporting/journal.ts';
 import { type ClusterState, findNode } from '../../replicated/state/cluster-state.ts';
-import type { ServiceIncident } from '../../replicated/state/incidents.ts';
+import { isAlerted } from '../../replicated/state/incidents.ts';
 import { isoTime } from '../../replicated/state/writer.ts';
 import { messageOf } from '../../reporting/catalog.ts';
 import type { OutageCause, OutagePeriod } from '../../reporting/service-events.ts';
@@ -26,12 +26,12 @@ const subjectsOf = (incidents: readonly ServiceIncident[]): readonly string[] =>
 
 /** A recovery is logged only after it has lasted for a while. Clients show it at this time instead. */
 const recoveryTime = (incidents: readonly ServiceIncident[]): Entry['data'] => ({
-  happenedAt: isoTime(Math.max(...incidents.map(({ endedMs, notedMs }) => endedMs ?? notedMs))),
+  happenedAt: isoTime(Math.max(...incidents.map((each) => (each.recoveredMs ?? each.notedMs) + each.epochOffsetMs))),
 });
 
 /** An alert is logged after its grace period, but carries this time. */
 const beginningTime = (incidents: readonly ServiceIncident[]): Entry['data'] => ({
-  beganAt: isoTime(Math.min(...incidents.map(({ lastHealthyMs, notedMs }) => lastHealthyMs ?? notedMs))),
+  beganAt: isoTime(Math.min(...incidents.map((each) => (each.lastHealthyMs ?? each.notedMs) + each.epochOffsetMs))),
 });
 
 /** The other partition may be running the services, so an alert about quorum must not suggest `nyxctl recover`. */
@@ -106,7 +106,7 @@ export function backEntry(state: ClusterState, outages: readonly EndedOutage[], 
   const running = times.services.map((name) => healths.get(name)).filter((health) => health?.is === 'up');
   const nodes = [...new Set(running.flatMap(({ node }) => node ?? []))];
   const stopped = running.flatMap(({ stoppedMembers = [] }) => stoppedMembers);
-  const isFirst = outages.every(({ isAlerted }) => !isAlerted);
+  const isFirst = !outages.some(isAlerted);
   const cause = causeEventOf(state, outages);
   const from = outages[0]?.node ?? null;
   const explanation = {
@@ -160,7 +160,7 @@ export const resolvedEntry = (incidents: readonly ServiceIncident[], remaining: 
     code: 'problem-resolved',
     parameters: {
       subjects: subjectsOf(incidents),
-      summaries: incidents.flatMap(({ summary }) => summary ?? []),
+      summaries: [...new Set(incidents.flatMap(({ summary }) => summary ?? []))],
       remaining: remaining?.summary ?? null,
     },
   },

@@ -1,8 +1,8 @@
 /**
  * On the DC, checks the services with each plan and decides, using `incidents.ts`, which alerts to raise.
  *
- * Incidents and alerts are multicast in the agreed order, so the next DC knows them. Ages are tracked on this node's
- * own clock once it has seen a timestamp, because the wall clocks of two nodes may differ.
+ * Incidents and alerts are multicast in the agreed order, so the next DC knows them. They age by cluster time,
+ * because the wall clocks of two nodes may differ.
  */
 
 import { isSupporting, namesInState, placedPrimitives, serviceLayout } from '@nyx/config';
@@ -17,13 +17,14 @@ import { guarded } from '../../replicated/reporting/guard.ts';
 import { reportingOf } from '../../replicated/reporting/journal.ts';
 import { areAllMembersLeaving } from '../../replicated/rules/departure.ts';
 import { plannedRevision } from '../../replicated/state/cluster-state.ts';
-import { isService, type ServiceIncident } from '../../replicated/state/incidents.ts';
+import { isAlerted, isOpen, isService } from '../../replicated/state/incidents.ts';
 import { instancesOf } from '../../replicated/state/instance.ts';
 import { operationsInFlight } from '../../replicated/state/instance-queries.ts';
+import { probeResultOf } from '../../replicated/state/probe-results.ts';
 import { isRetried } from '../../replicated/state/retries.ts';
 import type { RecordedGap } from '../../reporting/service-events.ts';
 import { type MeasuringView, measured, reportsOf } from './incident-reports.ts';
-import { ALERT_GRACE_PERIOD_MS, reviewIncidents } from './incidents.ts';
+import { reviewIncidents, STEADY_MS } from './incidents.ts';
 import { ProbeReview } from './probe-review.ts';
 import { assessProblems, endedAcknowledgments, isInFlux } from './problem-review.ts';
 import { SHUTDOWN_ALERT_TIMER } from './shutdown-alert.ts';
@@ -39,7 +40,8 @@ const TAKEOVER_PAUSE_MS = 1000;
 const PAUSE_PER_RESOURCE_MS = 10;
 /** A verdict is too expensive for every plan of a failover. It is computed after this many of those pauses. */
 const PAUSES_PER_VERDICT = 5;
-const GRACE_PERIOD_MAX_MS = Math.max(...Object.values(ALERT_GRACE_PERIOD_MS));
+/** How long a service that may fail again must have answered its client probe before it is reported as recovered. */
+const ANSWERED_MS = 30_000;
 
 export interface IncidentView extends ServiceView, MeasuringView {
   readonly epoch: string;
@@ -60,8 +62,6 @@ interface Round {
 }
 
 export class IncidentReconciler {
-  /** Maps the wall-clock timestamps of incidents to this node's own clock. */
-  #seen = new Map<number, number>();
   #probes = new ProbeReview();
   #verdict: 'idle' | 'armed' | 'due' = 'idle';
   #round: Round | null = null;
@@ -75,7 +75,6 @@ export class IncidentReconciler {
   #isReviewPending = false;
 
   reset(effects: Effects): void {
-    this.#seen.clear();
     this.#probes = new ProbeReview();
     this.#verdict = 'idle';
     this.#round = null;
@@ -107,14 +106,14 @@ export class IncidentReconciler {
 
   /** Reviews all services and, from time to time, the problems. `model` and `plan` must belong to the current state. */
   reviewServices(view: IncidentView, model: ClusterModel, plan: Schedule, effects: Effects): void {
-    const { state, epochMs, epoch, nowMs } = view;
+    const { state, clusterMs, epoch, nowMs } = view;
     const alerting = reportingOf(state);
     this.#firstReviewMs ??= nowMs;
     this.#isReviewPending = this.#isInTransit;
     if (this.#isInTransit) return;
     const takeoverGaps = this.#checkTakeover(view, model, plan, effects);
     const assessments = assessResources(view, model);
-    const { findings: probeFindings, waitsMs } = this.#probes.review(assessments, nowMs);
+    const { findings: probeFindings, waitsMs } = this.#probes.review(assessments, clusterMs);
     const inputs = {
       ...(takeoverGaps !== undefined && differs(takeoverGaps, state.takeoverGaps) && { takeoverGaps }),
       ...(differs(probeFindings, alerting.probeFindings) && { probeFindings }),
@@ -127,11 +126,10 @@ export class IncidentReconciler {
     const problems = isVerdictDue ? problemsOrNull(view) : null;
     const { healths: ofProblems, alertable } = assessProblems(view, problems);
     const healths = new Map([...assessServices(view, assessments), ...ofProblems]);
-    this.#forgetAllBut(alerting.incidents);
-    const review = reviewIncidents(alerting.incidents, healths, epochMs, (notedMs) => this.#ageOf(notedMs, view), {
+    const review = reviewIncidents(alerting.incidents, healths, view, {
       membershipAgeMs: nowMs - this.#firstReviewMs,
       isBusy: !state.settled,
-      isUnproven: (subject) => isUnproven(view, subject),
+      steadyMsOf: (subject) => steadyMsOf(view, subject),
       isSupporting: (subject) => isSupporting(view.configuration, subject),
       periodOf: (incident) => measured(view, incident).period,
       isFinalReview: areAllMembersLeaving(state) && !hasStopsLeft(state, plan),
@@ -161,7 +159,7 @@ export class IncidentReconciler {
     effects.send.push({
       type: 'incidents',
       epoch,
-      incidents: incidents.map(({ isAlertedOutsidePrimary: _, ...incident }) => incident),
+      incidents,
       ended: review.ended.map(({ subject }) => subject),
       ...changes,
       entries,
@@ -172,7 +170,7 @@ export class IncidentReconciler {
   #planVerdict(view: IncidentView, hasVerdict: boolean, hasUpdate: boolean, effects: Effects): void {
     if (hasVerdict) this.#verdict = 'idle';
     const isWaiting = reportingOf(view.state).incidents.some(
-      ({ subject, isAlerted, endedMs }) => !isService(subject) && (!isAlerted || endedMs !== null),
+      (each) => !isService(each.subject) && (!isAlerted(each) || !isOpen(each)),
     );
     if (this.#verdict !== 'idle' || (hasVerdict && !hasUpdate && !isWaiting)) return;
     this.#verdict = 'armed';
@@ -183,17 +181,6 @@ export class IncidentReconciler {
     if (this.#round?.left.length !== 0 || !recordsSuccessors(view)) return {};
     const { successors } = this.#round;
     return differs(successors, view.state.successors) ? { successors } : {};
-  }
-
-  #forgetAllBut(incidents: readonly ServiceIncident[]): void {
-    const known = new Set(incidents.flatMap((incident) => [(incident.earlier ?? incident).notedMs, incident.endedMs]));
-    for (const each of this.#seen.keys()) if (!known.has(each)) this.#seen.delete(each);
-  }
-
-  #ageOf(notedMs: number, { nowMs, epochMs }: IncidentView): number {
-    const seenMs = this.#seen.get(notedMs) ?? nowMs - Math.min(GRACE_PERIOD_MAX_MS, Math.max(0, epochMs - notedMs));
-    this.#seen.set(notedMs, seenMs);
-    return nowMs - seenMs;
   }
 
   /**
@@ -228,6 +215,11 @@ export class IncidentReconciler {
     }
     return found;
   }
+}
+
+function steadyMsOf(view: IncidentView, top: string): number {
+  if (!isUnproven(view, top)) return STEADY_MS;
+  return probeResultOf(view.state, top) === 'answered' ? ANSWERED_MS : Infinity;
 }
 
 /** Whether a critical member of the resource is being retried, or has failed and not passed a monitor since its start. */

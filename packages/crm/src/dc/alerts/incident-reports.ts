@@ -4,10 +4,10 @@ import { serviceLayout } from '@nyx/config';
 import type { HealthProblem } from '@nyx/contract';
 import { PROBE_GAP_MS } from '../../health/client-probes.ts';
 import type { ServiceHealth } from '../../health/services.ts';
-import type { IncidentUpdate } from '../../replicated/messages/alert-messages.ts';
+import type { IncidentUpdate, ServiceIncident } from '../../replicated/messages/alert-messages.ts';
 import { reportingOf } from '../../replicated/reporting/journal.ts';
 import type { ConfiguredState } from '../../replicated/state/cluster-state.ts';
-import { isOutage, isService, outagePeriodOf, type ServiceIncident } from '../../replicated/state/incidents.ts';
+import { isAlerted, isOpen, isOutage, isService, outagePeriodOf } from '../../replicated/state/incidents.ts';
 import {
   backEntry,
   beganEntry,
@@ -21,7 +21,7 @@ import type { IncidentReview } from './incidents.ts';
 import { problemBehind } from './problem-review.ts';
 
 export interface MeasuringView extends ConfiguredState {
-  /** Returns for how long this node's probe got no response since a wall-clock time, or `null` if that is not known. */
+  /** Returns for how long this node's probe got no response since a cluster time, or `null` if that is not known. */
   readonly silenceSince: (service: string, sinceMs: number) => number | null;
 }
 
@@ -51,8 +51,8 @@ export function reportsOf(view: MeasuringView, review: IncidentReview, facts: Fa
   };
   const entries = [...beginnings(view, review, healths), ...endings(view, review, healths)];
   // A second alert is sent only if the first said that Nyx was handling the outage, and an operator must act now.
-  const isEscalated = ({ subject, isAlerted, summary }: ServiceIncident): boolean =>
-    isAlerted &&
+  const isEscalated = ({ subject, alert, summary }: ServiceIncident): boolean =>
+    alert !== 'unsent' &&
     summary === null &&
     healths.get(subject)?.is === 'down' &&
     problemBehind(problems ?? [], [subject])?.nextStep != null;
@@ -79,9 +79,7 @@ export function reportsOf(view: MeasuringView, review: IncidentReview, facts: Fa
 }
 
 function beginnings({ state }: ConfiguredState, review: IncidentReview, healths: Facts['healths']): Entries {
-  const open = new Set(
-    reportingOf(state).incidents.flatMap(({ subject, endedMs }) => (endedMs === null ? subject : [])),
-  );
+  const open = new Set(reportingOf(state).incidents.flatMap((each) => (isOpen(each) ? each.subject : [])));
   return review.incidents.flatMap((incident) => {
     const health = healths.get(incident.subject);
     const cause = !open.has(incident.subject) && incident.causeSeq === null && health?.is === 'down' && health.cause;
@@ -96,7 +94,7 @@ function endings(view: MeasuringView, review: IncidentReview, healths: Facts['he
   );
   const back = alerted
     .map((each) => measured(view, each))
-    .filter((each) => each.isAlerted || each.earlier || isOutage(each, each.period));
+    .filter((each) => isAlerted(each) || each.earlier || isOutage(each, each.period));
   const ended = silent.map((each) => measured(view, each)).filter((each) => isOutage(each, each.period));
   return [
     ...(back.length > 0 ? [backEntry(view.state, back, healths)] : []),
@@ -113,7 +111,7 @@ function serviceOf({ configuration }: ConfiguredState, resource: string): string
 /** Completes an outage that has ended with the downtime that this node's probe measured, if it did. */
 export function measured(view: MeasuringView, incident: ServiceIncident): EndedOutage {
   const { subject, notedMs, lastHealthyMs } = incident;
-  const endedMs = incident.endedMs ?? notedMs;
+  const endedMs = incident.recoveredMs ?? notedMs;
   const silentMs = view.silenceSince(serviceOf(view, subject), lastHealthyMs ?? notedMs);
   const mayHaveMissed = silentMs === 0 && endedMs - notedMs < 2 * PROBE_GAP_MS;
   if (!mayHaveMissed) return { ...incident, period: outagePeriodOf(incident, silentMs) };

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ServiceHealth } from '../../health/services.ts';
-import type { ServiceIncident } from '../../replicated/state/incidents.ts';
+import type { ServiceIncident } from '../../replicated/messages/alert-messages.ts';
 import { reviewIncidents } from './incidents.ts';
 
 const there: ServiceHealth = { is: 'up', node: 'alpha' };
@@ -15,6 +15,9 @@ const away = (change: Partial<Extract<ServiceHealth, { is: 'down' }>> = {}): Ser
   cause: { type: 'node-lost', node: 'alpha', awaitsFencing: false },
   ...change,
 });
+
+/** The wall clock runs backward, so that any use of it shows. */
+const at = (clusterMs: number) => ({ clusterMs, epochMs: -clusterMs });
 
 /** Reviews the incidents whenever a review is due, as the DC does, and records each alert, such as `+8 web down`. */
 class Watch {
@@ -35,9 +38,11 @@ class Watch {
   }
 
   #review(healthBySubject: ReadonlyMap<string, ServiceHealth>): void {
-    const review = reviewIncidents(this.#incidents, healthBySubject, this.nowMs, (notedMs) => this.nowMs - notedMs);
+    const review = reviewIncidents(this.#incidents, healthBySubject, at(this.nowMs));
     const changed = new Set([...review.ended, ...review.incidents].map(({ subject }) => subject));
     this.#incidents = [...this.#incidents.filter(({ subject }) => !changed.has(subject)), ...review.incidents];
+    for (const { state, recoveredMs } of review.incidents)
+      expect(recoveredMs !== null).toBe(['reappeared', 'confirming', 'ended'].includes(state));
     this.#againMs = review.nextReviewMs;
     const note = (incidents: readonly ServiceIncident[], word: string): void => {
       if (incidents.length > 0)
@@ -164,6 +169,8 @@ test('never reports an outage twice in a row, and the last alert matches the fin
     away({ isSudden: false }),
     away({ isUncertain: true }),
     { is: 'unknown' },
+    { is: 'unknown', isRecovering: true },
+    { is: 'maintenance', lastSeenOn: ['alpha'] },
     { is: 'stopped' },
   );
   const step = fc.tuple(health, health, fc.integer({ min: 1, max: 70_000 }));
@@ -185,7 +192,7 @@ test('never reports an outage twice in a row, and the last alert matches the fin
 
 test('adopts a cause that is logged after the outage was detected', () => {
   const reviewOnce = (incidents: readonly ServiceIncident[], causeSeq: number | null): readonly ServiceIncident[] =>
-    reviewIncidents(incidents, new Map([['web', away({ causeSeq })]]), 0, () => 0).incidents;
+    reviewIncidents(incidents, new Map([['web', away({ causeSeq })]]), at(0)).incidents;
   const [seen] = reviewOnce([], null);
   const [known] = reviewOnce(seen ? [seen] : [], 7);
   expect([seen?.causeSeq, known?.causeSeq]).toEqual([null, 7]);
@@ -196,17 +203,12 @@ test('gives an outage shortly after a planned move its own start time', () => {
   const reviewOnce = (
     incidents: readonly ServiceIncident[],
     health: ServiceHealth,
-    epochMs: number,
+    clusterMs: number,
   ): readonly ServiceIncident[] => {
-    const { incidents: changed } = reviewIncidents(
-      incidents,
-      new Map([['web', health]]),
-      epochMs,
-      (notedMs) => epochMs - notedMs,
-    );
+    const { incidents: changed } = reviewIncidents(incidents, new Map([['web', health]]), at(clusterMs));
     return changed.length > 0 ? changed : incidents;
   };
   const moved = reviewOnce(reviewOnce([], away({ isSudden: false }), 0), there, 1000);
   const [outage] = reviewOnce(moved, away({ lastUpAgoMs: 200 }), 5000);
-  expect(outage).toMatchObject({ lastHealthyMs: 4800, notedMs: 5000, isSudden: true });
+  expect(outage).toMatchObject({ lastHealthyMs: 4800, notedMs: 5000, origin: 'unplanned' });
 });

@@ -1,5 +1,5 @@
 /**
- * Opens and ends incidents, and decides when to alert on their beginning and end.
+ * Runs the machine of each incident (`incident-machine.ts`), and decides when to alert on its beginning and end.
  *
  * An incident is reported after a grace period, and its end once the service has stayed up for a while. Flapping in
  * between counts as one incident. So a planned move or a restart of Nyx causes no alert, and each outage is reported
@@ -8,13 +8,16 @@
 
 import { PROBE_GAP_MS } from '../../health/client-probes.ts';
 import type { ServiceHealth } from '../../health/services.ts';
-import { isService, outagePeriodOf, type ServiceIncident } from '../../replicated/state/incidents.ts';
+import type { ServiceIncident } from '../../replicated/messages/alert-messages.ts';
+import type { Moment } from '../../replicated/messages/moment.ts';
+import { isAlerted, isOpen, isService, isUnplanned, outagePeriodOf } from '../../replicated/state/incidents.ts';
 import type { OutagePeriod } from '../../reporting/service-events.ts';
+import { endIncident, openIncident, stepIncident } from './incident-machine.ts';
 
 /** How long an incident must last before it is reported. */
-export const ALERT_GRACE_PERIOD_MS = {
+const ALERT_GRACE_PERIOD_MS = {
   /** A service went down unexpectedly. */
-  sudden: 10_000,
+  unplanned: 10_000,
   /** The service may still be running on a lost node that has not been fenced yet. */
   uncertain: 30_000,
   /** The outage was planned. */
@@ -24,8 +27,6 @@ export const ALERT_GRACE_PERIOD_MS = {
 } as const;
 /** How long a recovery must last before it is reported. */
 export const STEADY_MS = 10_000;
-/** How much later than an outage its cause can seem to have begun. */
-const SAME_FAULT_MS = 3000;
 /** How much longer a recovery alert waits for other services that are still recovering. */
 const CHAIN_MS = 120_000;
 
@@ -33,7 +34,7 @@ const CHAIN_MS = 120_000;
 export interface IncidentReview {
   /** New and changed incidents. */
   readonly incidents: readonly ServiceIncident[];
-  /** The incidents that are over, with their `endedMs`. One of `incidents` may have the same subject. */
+  /** The incidents that are removed, in the state `ended`. One of `incidents` may have the same subject. */
   readonly ended: readonly ServiceIncident[];
   readonly outagesToReport: readonly ServiceIncident[];
   /** Some of `ended`. */
@@ -42,11 +43,11 @@ export interface IncidentReview {
   readonly nextReviewMs: number | null;
 }
 
-interface OpenIncident {
+/** An incident whose beginning or end has yet to be reported. */
+interface Wait {
   readonly incident: ServiceIncident;
-  /** The time until the beginning or the end is due to be reported, or `null` if time alone will not make it due. */
-  readonly dueMs: number | null;
-  readonly isOver: boolean;
+  /** The time until that is due. Infinite if time alone will not make it due. */
+  readonly dueMs: number;
 }
 
 interface Members {
@@ -59,66 +60,66 @@ interface Members {
   readonly isFinalReview: boolean;
   /** The cluster has not settled, so services that are down may still recover. */
   readonly isBusy: boolean;
-  /** Whether a service that is up may be about to fail as before, so that its recovery must not be reported yet. */
-  readonly isUnproven?: (subject: string) => boolean;
+  /** How long a recovery must last. Longer than {@link STEADY_MS} for a service that may be about to fail as before. */
+  readonly steadyMsOf?: (subject: string) => number;
   /** Whether a resource only supports services, as a disk does. Its outages are recorded, but cause no alert. */
   readonly isSupporting?: (subject: string) => boolean;
   /** Returns the times of an outage that has ended. */
   readonly periodOf?: (incident: ServiceIncident) => OutagePeriod;
 }
 
+type Healths = ReadonlyMap<string, ServiceHealth>;
+
+const isDue = ({ dueMs }: Wait): boolean => dueMs <= 0;
+const isTimed = ({ dueMs }: Wait): boolean => dueMs > 0 && dueMs < Infinity;
+const isOfService = ({ incident }: Wait): boolean => isService(incident.subject);
+const incidentOf = ({ incident }: Wait): ServiceIncident => incident;
+
 /**
- * Compares the known incidents with the current health of their subjects. `ageOf` returns the age of a wall-clock
- * timestamp. An incident whose subject is no longer in `healthBySubject` ends without an alert.
+ * Compares the known incidents with the current health of their subjects. An incident whose subject is no longer in
+ * `healths` ends without an alert.
  */
 export function reviewIncidents(
   known: readonly ServiceIncident[],
-  healthBySubject: ReadonlyMap<string, ServiceHealth>,
-  epochMs: number,
-  ageOf: (notedMs: number) => number,
-  members: Members = { membershipAgeMs: Number.POSITIVE_INFINITY, isFinalReview: false, isBusy: false },
+  healths: Healths,
+  now: Moment,
+  members: Members = { membershipAgeMs: Infinity, isFinalReview: false, isBusy: false },
 ): IncidentReview {
-  const { isSupporting = () => false, periodOf = outagePeriodOf } = members;
-  const { open, ended, interrupted } = updatedIncidents(known, healthBySubject, epochMs, periodOf, (incident, health) =>
-    dueOf(incident, health, ageOf, members),
+  const { isSupporting = () => false, periodOf = outagePeriodOf, steadyMsOf = () => STEADY_MS } = members;
+  const { current, closed, interrupted } = stepIncidents(known, healths, now, periodOf);
+
+  const beginnings = current
+    .filter((incident) => isOpen(incident) && incident.state !== 'stopped' && !isAlerted(incident))
+    .map((incident) => ({ incident, dueMs: beginningDueMs(incident, healths.get(incident.subject), now, members) }));
+  const begun = dueBeginnings(beginnings.filter(({ incident }) => !isSupporting(incident.subject)));
+
+  // An operator would take a problem for the latest news of a service, if the recovery before it arrived later.
+  const precedesProblem = [...begun].some(({ subject }) => !isService(subject));
+  const ends = current
+    .filter((incident) => !isOpen(incident))
+    .map((incident) => {
+      const steadyMs = precedesProblem ? STEADY_MS : steadyMsOf(incident.subject);
+      return { incident, dueMs: endDueMs(incident, healths.get(incident.subject), now, steadyMs) };
+    });
+  const over = ends.filter(isDue);
+  const awaitsChain = members.isBusy && isChainRecovering(current, over);
+  const upcoming = [...ends, ...beginnings.filter(({ incident }) => isUnplanned(incident))].filter(isTimed);
+  const awaitsOthers = !precedesProblem && (awaitsChain || upcoming.some(isOfService));
+  const settled = over.filter((each) => !isOfService(each) || !awaitsOthers).map(incidentOf);
+
+  const rest = without(current, settled).map(
+    (each): ServiceIncident => (begun.has(each) ? { ...each, alert: 'sent' } : each),
   );
-  const isDue = ({ dueMs }: OpenIncident): boolean => dueMs !== null && dueMs <= 0;
-  const isFirst = ({ incident, isOver }: OpenIncident): boolean =>
-    !isOver && !incident.isAlerted && !incident.isStopped && !isSupporting(incident.subject);
-  // Services that went down together are reported in one alert.
-  const due = new Set(open.filter((each) => isFirst(each) && isDue(each)));
-  const outages = [...due].map(({ incident }) => incident).filter(({ subject }) => isService(subject));
-  const dueCauses = new Set(outages.map(({ causeSeq }) => causeSeq));
-  const isWithOthers = ({ subject, isSudden, causeSeq }: ServiceIncident): boolean =>
-    isService(subject) && outages.length > 0 && (isSudden || (causeSeq !== null && dueCauses.has(causeSeq)));
-  const begun = new Set(open.filter((each) => due.has(each) || (isFirst(each) && isWithOthers(each.incident))));
   // One fault can stop services one after the other. The first alert has told the operator about it.
-  const toldCauses = new Set(
-    known.filter((each) => each.isAlerted && each.endedMs === null).map((each) => each.causeSeq),
-  );
-  const isTold = ({ causeSeq }: ServiceIncident): boolean => causeSeq !== null && toldCauses.has(causeSeq);
-  const over = open.filter((each) => each.isOver && isDue(each));
-  const isNearEnd = ({ incident, dueMs, isOver }: OpenIncident): boolean =>
-    isService(incident.subject) && dueMs !== null && dueMs > 0 && (isOver || incident.isSudden);
-  // In a dependency chain, such as a disk and the service that uses it, the last may recover long after the first.
-  const awaitsChain =
-    members.isBusy &&
-    open.some(({ incident, isOver }) => isService(incident.subject) && incident.isAlerted && !isOver) &&
-    over.some(({ incident }) => isService(incident.subject)) &&
-    over.every(({ dueMs }) => (dueMs ?? 0) > -CHAIN_MS);
-  const awaitsOthers = awaitsChain || open.some(isNearEnd);
-  const settled = over.filter(({ incident }) => !isService(incident.subject) || !awaitsOthers);
-  const markReported = (each: OpenIncident): ServiceIncident =>
-    begun.has(each) ? { ...each.incident, isAlerted: true } : each.incident;
-  const rest = without(open, settled);
-  const waits = rest.flatMap(({ dueMs }) => (dueMs === null || dueMs <= 0 ? [] : [dueMs]));
+  const alertedCauses = causesOf(known.filter((each) => isAlerted(each) && isOpen(each)));
+  const waits = [...beginnings, ...ends].filter(isTimed).map(({ dueMs }) => dueMs);
   if (awaitsChain) waits.push(STEADY_MS);
   return {
-    incidents: without(rest.map(markReported), known),
-    ended: [...ended, ...settled.map(({ incident }) => incident)],
-    outagesToReport: [...begun].map(({ incident }) => incident).filter((incident) => !isTold(incident)),
-    recoveriesToReport: [...interrupted, ...settled.map(({ incident }) => incident).filter(needsRecoveryAlert)].filter(
-      ({ subject, isAlerted }) => isAlerted || !isSupporting(subject),
+    incidents: without(rest, known),
+    ended: [...closed, ...settled],
+    outagesToReport: [...begun].filter(({ causeSeq }) => !alertedCauses.has(causeSeq)),
+    recoveriesToReport: [...interrupted, ...settled.filter(needsRecoveryAlert)].filter(
+      (each) => isAlerted(each) || !isSupporting(each.subject),
     ),
     nextReviewMs: waits.length === 0 ? null : Math.min(...waits),
   };
@@ -129,53 +130,70 @@ function without<Item>(items: readonly Item[], others: readonly Item[]): Item[] 
   return items.filter((item) => !omitted.has(item));
 }
 
-function updatedIncidents(
+const causesOf = (incidents: readonly ServiceIncident[]): ReadonlySet<number | null> =>
+  new Set(incidents.flatMap(({ causeSeq }) => causeSeq ?? []));
+
+/** Services that went down together are reported in one alert, when the first of them is due. */
+function dueBeginnings(waits: readonly Wait[]): ReadonlySet<ServiceIncident> {
+  const outages = waits.filter((each) => isDue(each) && isOfService(each)).map(incidentOf);
+  const causes = causesOf(outages);
+  const isWithOthers = (each: Wait): boolean =>
+    isOfService(each) && outages.length > 0 && (isUnplanned(each.incident) || causes.has(each.incident.causeSeq));
+  return new Set(waits.filter((each) => isDue(each) || isWithOthers(each)).map(incidentOf));
+}
+
+/** In a dependency chain, such as a disk and the service that uses it, the last may recover long after the first. */
+const isChainRecovering = (current: readonly ServiceIncident[], over: readonly Wait[]): boolean =>
+  current.some((each) => isService(each.subject) && isAlerted(each) && isOpen(each)) &&
+  over.some(isOfService) &&
+  over.every(({ dueMs }) => dueMs > -CHAIN_MS);
+
+function stepIncidents(
   known: readonly ServiceIncident[],
-  healthBySubject: ReadonlyMap<string, ServiceHealth>,
-  epochMs: number,
+  healths: Healths,
+  now: Moment,
   periodOf: (incident: ServiceIncident) => OutagePeriod,
-  due: (incident: ServiceIncident, health: ServiceHealth) => Omit<OpenIncident, 'incident'>,
 ) {
-  const ended: ServiceIncident[] = known
-    .filter(({ subject }) => !healthBySubject.has(subject))
-    .map((each) => ({ ...each, endedMs: each.endedMs ?? epochMs }));
+  const closed = known.filter(({ subject }) => !healths.has(subject)).map((each) => endIncident(each, now));
   const bySubject = new Map(known.map((incident) => [incident.subject, incident]));
-  const open: OpenIncident[] = [];
+  const current: ServiceIncident[] = [];
   /** The recoveries that are reported early, because planned work follows them. */
   const interrupted: ServiceIncident[] = [];
-  for (const [subject, health] of healthBySubject) {
+  for (const [subject, health] of healths) {
     const before = bySubject.get(subject);
-    const isOver = before !== undefined && isSuperseded(before, health);
-    let incident = before && !isOver ? updatedIncident(before, health, epochMs) : newIncident(subject, health, epochMs);
-    if (isOver) ended.push(endOf(before, health, epochMs));
-    if (incident && isOver && before.endedMs !== null) incident = beginningAfter(incident, before.endedMs);
-    // After a relapse, the outages have separate records but share their alerts.
-    if (isOver && before.endedMs !== null && needsRecoveryAlert(before)) {
-      if (incident?.isSudden) incident = asRelapse(incident, before, periodOf(before));
-      else interrupted.push(before);
+    const step = before && stepIncident(before, health, now);
+    if (step) (step.isClosed ? closed : current).push(step.incident);
+    if (step?.isClosed === false) continue;
+    let next = openIncident(subject, health, now);
+    if (before?.state === 'ended') {
+      next &&= beginningAfter(next, before);
+      if (needsRecoveryAlert(before) && next?.origin === 'unplanned') next = asRelapse(next, before, periodOf(before));
+      else if (needsRecoveryAlert(before)) interrupted.push(before);
     }
-    if (incident !== null) open.push({ incident, ...due(incident, health) });
+    if (next) current.push(next);
   }
-  return { open, ended, interrupted };
+  return { current, closed, interrupted };
 }
 
 /** An estimate reaches back to the last monitor. It must not include the previous outage, which a probe sees end a little later. */
-function beginningAfter(incident: ServiceIncident, endedMs: number): ServiceIncident {
+function beginningAfter(incident: ServiceIncident, { recoveredMs }: ServiceIncident): ServiceIncident {
   const { lastHealthyMs, notedMs } = incident;
-  const earliestMs = Math.min(notedMs, endedMs + PROBE_GAP_MS);
+  const earliestMs = Math.min(notedMs, (recoveredMs ?? notedMs) + PROBE_GAP_MS);
   return lastHealthyMs !== null && lastHealthyMs < earliestMs ? { ...incident, lastHealthyMs: earliestMs } : incident;
 }
 
+const firstNotedMs = ({ notedMs, earlier }: ServiceIncident): number => notedMs - (earlier?.leadMs ?? 0);
+
+/** After a relapse, the outages have separate records but share their alerts. */
 function asRelapse(incident: ServiceIncident, before: ServiceIncident, period: OutagePeriod): ServiceIncident {
-  const { isAlerted, summary } = before;
-  return { ...incident, isAlerted, summary, earlier: outagesUpTo(before, period) };
+  const earlier = { ...outagesUpTo(before, period), leadMs: incident.notedMs - firstNotedMs(before) };
+  return { ...incident, alert: before.alert, summary: before.summary, earlier };
 }
 
 /** Sums up an outage and those that share its alerts. */
-export function outagesUpTo({ earlier, notedMs }: ServiceIncident, { downtimeMs, isEstimated }: OutagePeriod) {
-  if (!earlier) return { notedMs, count: 1, downtimeMs, isEstimated };
+export function outagesUpTo({ earlier }: ServiceIncident, { downtimeMs, isEstimated }: OutagePeriod) {
+  if (!earlier) return { count: 1, downtimeMs, isEstimated };
   return {
-    notedMs: earlier.notedMs,
     count: earlier.count + 1,
     downtimeMs: downtimeMs === null || earlier.downtimeMs === null ? null : downtimeMs + earlier.downtimeMs,
     isEstimated: isEstimated || earlier.isEstimated,
@@ -183,110 +201,32 @@ export function outagesUpTo({ earlier, notedMs }: ServiceIncident, { downtimeMs,
 }
 
 /** A short unplanned outage is reported only when it has ended. */
-const needsRecoveryAlert = ({ subject, isSudden, isAlerted }: ServiceIncident): boolean =>
-  isAlerted || (isSudden && isService(subject));
+const needsRecoveryAlert = (incident: ServiceIncident): boolean =>
+  isAlerted(incident) || (isUnplanned(incident) && isService(incident.subject));
 
-/** Whether an incident ends at once, so that a later outage gets a record of its own. */
-function isSuperseded(before: ServiceIncident, health: ServiceHealth): boolean {
-  const { subject, isAlerted, isSudden, isUncertain, endedMs, node } = before;
-  const hasOtherCause =
-    health.is === 'down' &&
-    (health.causeSeq === null
-      ? health.isSudden && health.cause?.type === 'unanswered'
-      : health.causeSeq !== before.causeSeq);
-  if (endedMs !== null && hasOtherCause) return true;
-  if (isAlerted || health.is === 'unknown' || health.is === 'up') return false;
-  if (!isService(subject)) return health.is !== 'down';
-  if (endedMs !== null) return !isSudden;
-  if (health.is !== 'maintenance') return health.is === 'stopped' && isUncertain;
-  // An interruption that stayed open would count the whole maintenance window as downtime.
-  const { lastSeenOn = [] } = health;
-  return isSudden ? isUncertain && lastSeenOn.includes(node ?? '') : lastSeenOn.length > 0;
-}
-
-/** A service that is found where it was, or is stopped in order, has kept running while its node was unreachable. */
-function endOf(before: ServiceIncident, health: ServiceHealth, epochMs: number): ServiceIncident {
-  if (before.endedMs !== null) return before;
-  const hasKeptRunning = before.isUncertain && (health.is !== 'up' || before.node === health.node);
-  return { ...before, endedMs: epochMs, ...(hasKeptRunning && { lastHealthyMs: epochMs, isSudden: false }) };
-}
-
-function newIncident(subject: string, health: ServiceHealth, epochMs: number): ServiceIncident | null {
-  const blank = {
-    subject,
-    notedMs: epochMs,
-    isAlerted: false,
-    isAlertedOutsidePrimary: false,
-    summary: null,
-    endedMs: null,
-  };
-  if (health.is === 'stopped' && health.stop)
-    return {
-      ...blank,
-      ...health.stop,
-      lastHealthyMs: epochMs,
-      node: null,
-      isSudden: false,
-      isUncertain: false,
-      isStopped: true,
-    };
-  if (health.is !== 'down') return null;
-  const { node, causeSeq, isSudden, isUncertain, lastUpAgoMs } = health;
-  const lastHealthyMs = lastUpAgoMs === null ? null : epochMs - lastUpAgoMs;
-  return { ...blank, lastHealthyMs, node, causeSeq, isSudden, isUncertain, isStopped: false };
-}
-
-/** Returns the incident updated for the current health. Returns `before` itself if it is unchanged. */
-function updatedIncident(before: ServiceIncident, health: ServiceHealth, epochMs: number): ServiceIncident {
-  const { recoveredMs, ...unrecovered } = before;
-  if (health.is === 'unknown' && health.isRecovering)
-    return recoveredMs === undefined ? { ...before, recoveredMs: epochMs } : before;
-  if (recoveredMs !== undefined)
-    return updatedIncident(unrecovered, health, health.is === 'up' ? recoveredMs : epochMs);
-  if (health.is === 'unknown') return before;
-  if (health.is === 'up') return endOf(before, health, epochMs);
-  // Stopping a failed service does not bring it back for its clients, so that outage is still alerted.
-  if (health.is !== 'down')
-    return before.isSudden || before.isAlerted || before.isStopped ? before : { ...before, isStopped: true };
-  // A silent probe is only a symptom, and a service may take a while to answer after a planned start.
-  const isFault = health.isSudden && health.cause?.type !== 'unanswered';
-  // A node that is lost during a hang did not cause it. A failed monitor is taken for the same fault, however late.
-  const beganMs = epochMs - (health.lastUpAgoMs ?? epochMs);
-  const isSameFault = isFault && (health.cause?.type === 'failed' || beganMs <= before.notedMs + SAME_FAULT_MS);
-  const changes = {
-    endedMs: null,
-    isSudden: before.isSudden || isFault,
-    isUncertain: health.isUncertain && before.isUncertain,
-    isStopped: false,
-    notedMs: before.isStopped ? epochMs : before.notedMs,
-    // A probe can notice a failure before the monitor, and the loss of a node is detected before its event is logged.
-    causeSeq: before.causeSeq ?? (isSameFault ? health.causeSeq : null),
-  };
-  const isKnown = Object.entries(changes).every(([key, value]) => Reflect.get(before, key) === value);
-  return isKnown ? before : { ...before, ...changes };
-}
-
-function dueOf(
+function beginningDueMs(
   incident: ServiceIncident,
-  health: ServiceHealth,
-  ageOf: (notedMs: number) => number,
-  { membershipAgeMs, isFinalReview, isUnproven }: Members,
-): Pick<OpenIncident, 'dueMs' | 'isOver'> {
-  const { endedMs } = incident;
-  if (endedMs !== null && health.is === 'up')
-    return { isOver: true, dueMs: isUnproven?.(incident.subject) ? null : STEADY_MS - ageOf(endedMs) };
-  // A stop soon after a recovery must neither erase the outage nor count as part of it.
-  if (endedMs !== null && health.is === 'stopped' && isService(incident.subject)) return { isOver: true, dueMs: 0 };
-  if (incident.isStopped) return { isOver: false, dueMs: null };
-  if (!incident.isAlerted && health.is === 'stopped') return { isOver: false, dueMs: 0 };
-  if (incident.isAlerted || health.is !== 'down') return { isOver: false, dueMs: null };
-  const { isSudden, subject } = incident;
-  if (isFinalReview && isService(subject) && !health.isUncertain) return { isOver: false, dueMs: 0 };
-  const kind = !isService(subject) ? 'problem' : health.isUncertain ? 'uncertain' : isSudden ? 'sudden' : 'planned';
-  const ageMs = ageOf((incident.earlier ?? incident).notedMs);
-  if (kind !== 'uncertain') return { isOver: false, dueMs: ALERT_GRACE_PERIOD_MS[kind] - ageMs };
+  health: ServiceHealth | undefined,
+  now: Moment,
+  { membershipAgeMs, isFinalReview }: Members,
+): number {
+  if (health?.is !== 'down') return health?.is === 'stopped' ? 0 : Infinity;
+  const ageMs = now.clusterMs - firstNotedMs(incident);
+  if (!isService(incident.subject)) return ALERT_GRACE_PERIOD_MS.problem - ageMs;
+  if (!health.isUncertain) return isFinalReview ? 0 : ALERT_GRACE_PERIOD_MS[incident.origin] - ageMs;
   // With a slow timing profile, the node has been silent for a long time before it counts as lost.
   const silentMs = incident.notedMs - (incident.lastHealthyMs ?? incident.notedMs);
-  const graceMs = Math.max(ALERT_GRACE_PERIOD_MS.sudden, ALERT_GRACE_PERIOD_MS.uncertain - silentMs);
-  return { isOver: false, dueMs: graceMs - Math.min(ageMs, membershipAgeMs) };
+  const graceMs = Math.max(ALERT_GRACE_PERIOD_MS.unplanned, ALERT_GRACE_PERIOD_MS.uncertain - silentMs);
+  return graceMs - Math.min(ageMs, membershipAgeMs);
+}
+
+function endDueMs(
+  { subject, recoveredMs }: ServiceIncident,
+  health: ServiceHealth | undefined,
+  { clusterMs }: Moment,
+  steadyMs: number,
+): number {
+  if (health?.is === 'up') return (recoveredMs ?? clusterMs) + steadyMs - clusterMs;
+  // A stop soon after a recovery must neither erase the outage nor count as part of it.
+  return health?.is === 'stopped' && isService(subject) ? 0 : Infinity;
 }

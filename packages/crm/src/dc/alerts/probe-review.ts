@@ -1,4 +1,4 @@
-/** On the DC, confirms the findings of the client probes once they have lasted, by this node's own clock. */
+/** On the DC, confirms the findings of the client probes once they have lasted. */
 
 import { FINDING_DELAY_MS } from '../../health/client-probes.ts';
 import type { ResourceAssessment } from '../../health/services.ts';
@@ -9,7 +9,7 @@ export class ProbeReview {
   #sinceMs = new Map<string, number>();
 
   /** Returns the confirmed findings, and the time until each of the others is confirmed. */
-  review(assessments: ReadonlyMap<string, ResourceAssessment>, nowMs: number) {
+  review(assessments: ReadonlyMap<string, ResourceAssessment>, clusterMs: number) {
     const before = this.#sinceMs;
     this.#sinceMs = new Map();
     const findings: ConfirmedFinding[] = [];
@@ -17,10 +17,10 @@ export class ProbeReview {
     for (const [service, { probe }] of assessments) {
       if (!probe) continue;
       const { finding, isConfirmed } = probe;
-      const sinceMs = before.get(`${service} ${finding}`) ?? nowMs;
+      const sinceMs = before.get(`${service} ${finding}`) ?? clusterMs;
       this.#sinceMs.set(`${service} ${finding}`, sinceMs);
-      const waitMs = sinceMs + FINDING_DELAY_MS[finding] - nowMs;
-      if (isConfirmed || waitMs <= 0) findings.push({ service, finding });
+      const waitMs = sinceMs + FINDING_DELAY_MS[finding] - clusterMs;
+      if (isConfirmed || waitMs <= 0) findings.push({ service, finding, sinceMs });
       else waitsMs.push(waitMs);
     }
     return { findings, waitsMs };

@@ -7,7 +7,13 @@ import { OUTAGE, type ServiceHealth } from '../../health/services.ts';
 import { isOnline } from '../../replicated/machines/node-machine.ts';
 import { reportingOf } from '../../replicated/reporting/journal.ts';
 import { type ClusterState, type ConfiguredState, isNodeOnline } from '../../replicated/state/cluster-state.ts';
-import { findIncident, isService, nodesOfSubject, problemSubject } from '../../replicated/state/incidents.ts';
+import {
+  findIncident,
+  isAlerted,
+  isService,
+  nodesOfSubject,
+  problemSubject,
+} from '../../replicated/state/incidents.ts';
 import { isRestartedByHost } from '../../replicated/state/instance-queries.ts';
 
 /** A restart of a manager or of a resource hides some problems for a moment, although their causes last. */
@@ -44,7 +50,7 @@ function problemsBySubject(state: ClusterState, problems: readonly HealthProblem
   const { nodes } = state;
   const outdated = problems.filter(isAboutOutdatedReplica);
   const others = problems.filter((problem) => !isAboutOutdatedReplica(problem));
-  const alerted = reportingOf(state).incidents.flatMap(({ subject, isAlerted }) => (isAlerted ? subject : []));
+  const alerted = reportingOf(state).incidents.flatMap((each) => (isAlerted(each) ? each.subject : []));
   const subjects = [...alerted, ...others.map(subjectOf)];
   const subjectOfCause = (problem: HealthProblem): string | undefined => {
     const peers = nodes.filter(({ name }) => !problem.nodes.includes(name));
@@ -79,7 +85,7 @@ function needsAlert(state: ClusterState, problem: HealthProblem): boolean {
   if (isOutage(problem))
     return problem.services
       .map((id) => findIncident(reportingOf(state).incidents, id))
-      .every((each) => !each || each.isStopped);
+      .every((each) => !each || each.state === 'stopped');
   // An operator has chosen these states, and Nyx has recovered from a remembered failure.
   if (kind === 'stop' || kind === 'maintenance' || kind === 'unfenced') return false;
   return (kind !== 'standby' && kind !== 'failure') || problem.state === 'no-redundancy';
@@ -106,10 +112,16 @@ export function assessProblems(view: ConfiguredState, problems: readonly HealthP
   const isVisible = problems?.every((each) => kindOfProblem(each) !== 'quorum') && !isInFlux(state);
   const isBlocked = problems?.some((each) => kindOfProblem(each) === 'fencing' && each.nextStep !== null);
   const hasOutage = problems?.some(isOutage) ?? false;
-  for (const { subject, isAlerted } of reportingOf(state).incidents) {
-    if (isService(subject)) continue;
+  const bySummary = Map.groupBy(problems ?? [], ({ summary }): string | null => summary);
+  for (const incident of reportingOf(state).incidents) {
+    const { subject, summary } = incident;
+    // A problem gets another subject when it moves to another node, but what its alert has said may still be true.
+    const alike = bySummary.get(summary);
+    if (isService(subject) || alike?.every(({ acknowledgment }) => acknowledgment !== null)) continue;
     // A problem that the blocked fencing has covered gets a new grace period, and not an alert during the recovery.
-    const hasEnded = isAlerted ? isVisible && !mayBeHidden(view, subject, hasOutage) : isVisible || isBlocked;
+    const hasEnded = isAlerted(incident)
+      ? isVisible && !alike && !mayBeHidden(view, subject, hasOutage)
+      : isVisible || isBlocked;
     healths.set(subject, hasEnded ? { is: 'up', node: null } : { is: 'unknown' });
   }
   const alertable = new Map<string, HealthProblem>();

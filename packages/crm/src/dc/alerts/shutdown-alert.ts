@@ -10,7 +10,7 @@ import { assessResources, assessServices, type ServiceView } from '../../health/
 import { reportingOf } from '../../replicated/reporting/journal.ts';
 import { areAllMembersLeaving } from '../../replicated/rules/departure.ts';
 import { onlineNames } from '../../replicated/state/cluster-state.ts';
-import { ALERT_TURN_MS } from '../../replicated/state/incidents.ts';
+import { ALERT_TURN_MS, isAlerted } from '../../replicated/state/incidents.ts';
 import { operationsOnOnlineNodes } from '../../replicated/state/instance-queries.ts';
 
 export const SHUTDOWN_ALERT_TIMER = 'alerts/shutdown';
@@ -41,7 +41,7 @@ export class ShutdownAlert {
         health.is === 'down' &&
         !health.isUncertain &&
         !isSupporting(configuration, id) &&
-        !reportingOf(state).incidents.some(({ subject, isAlerted }) => subject === id && isAlerted),
+        !reportingOf(state).incidents.some((each) => each.subject === id && isAlerted(each)),
     );
     const isStopping = operationsOnOnlineNodes(state).length > 0;
     const delay = this.#delays.get(node) ?? { sinceMs: nowMs, pendingMs: nowMs };

@@ -128,3 +128,11 @@ test('sends a delayed alert about a service before a later one about a problem',
   for (const tried of queue.due(0)) queue.failed(tried, 'refused', 0);
   expect(seqs(queue.due(1000))).toEqual([0]);
 });
+
+test('does not wait for a clock that has stepped back', () => {
+  const queue = new AlertQueue();
+  queue.setPending([alert(1)]);
+  queue.due(DAY_MS);
+  queue.failed(alert(1), 'no response', DAY_MS);
+  expect(seqs(queue.due(0))).toEqual([1]);
+});

@@ -23,6 +23,8 @@ interface RecipientQueue {
   inFlight: QueuedAlert | null;
   /** The number of consecutive failed deliveries to this recipient. */
   failures: number;
+  /** The pause after the last failure, by the wall clock. It also ends if the clock steps back to before the failure. */
+  failedMs: number;
   notBeforeMs: number;
   reason: string;
 }
@@ -54,7 +56,14 @@ export class AlertQueue {
   /** Replaces the pending alerts. An alert that is not in the list is dropped, even if it is being sent. */
   setPending(alerts: readonly AlertEffect[]): void {
     for (const id of new Set([...this.#lanes.keys(), ...alerts.map(({ alert }) => alert)])) {
-      const lane = this.#lanes.get(id) ?? { queued: [], inFlight: null, failures: 0, notBeforeMs: 0, reason: '' };
+      const lane = this.#lanes.get(id) ?? {
+        queued: [],
+        inFlight: null,
+        failures: 0,
+        failedMs: 0,
+        notBeforeMs: 0,
+        reason: '',
+      };
       lane.queued = alerts
         .filter(({ alert }) => alert === id)
         .map((alert) => lane.queued.find(isSame(alert)) ?? { ...alert, attempts: 0 });
@@ -68,7 +77,7 @@ export class AlertQueue {
     const due: QueuedAlert[] = [];
     for (const lane of this.#lanes.values()) {
       lane.queued = lane.queued.filter((alert) => alert === lane.inFlight || isFresh(alert, nowMs));
-      if (lane.inFlight !== null || lane.notBeforeMs > nowMs) continue;
+      if (lane.inFlight !== null || (lane.failedMs <= nowMs && nowMs < lane.notBeforeMs)) continue;
       const candidates = lane.queued.filter(mayBeNext);
       const attempts = Math.min(...candidates.map((alert) => alert.attempts));
       lane.inFlight = candidates.find((alert) => alert.attempts === attempts) ?? null;
@@ -93,6 +102,7 @@ export class AlertQueue {
       alert === lane.inFlight ? { ...alert, attempts: alert.attempts + 1 } : alert,
     );
     lane.inFlight = null;
+    lane.failedMs = nowMs;
     lane.notBeforeMs = nowMs + Math.min(PAUSE_MAX_MS, PAUSE_FIRST_MS * 2 ** Math.min(lane.failures, 20));
     lane.failures += 1;
     lane.reason = reason;

@@ -50,6 +50,7 @@ export class Alerting {
   }
 
   takeTimer(id: string): void {
+    this.#waiting.takeTimer(id);
     if (id === REPEATS_TIMER) this.#repeats = [];
     if (id === REPEATS_TIMER || this.#turns.takeTimer(id)) this.#handedOver = null;
   }

@@ -9,7 +9,7 @@ import { joinSentences, listed, t } from '@nyx/foundation';
 import type { AlertEffect, Effects } from '../../effects.ts';
 import type { Replica } from '../../replicated/replica.ts';
 import { reportingOf } from '../../replicated/reporting/journal.ts';
-import { ALERT_TURN_MS, alertedElsewhere } from '../../replicated/state/incidents.ts';
+import { ALERT_TURN_MS, blankIncident, findOpenIncident } from '../../replicated/state/incidents.ts';
 import { isKeptStopped } from '../../replicated/state/overrides.ts';
 import { usesWitness } from '../../replicated/state/witness-terms.ts';
 import { isoTime } from '../../replicated/state/writer.ts';
@@ -19,8 +19,12 @@ const TIMER = 'alerts/waiting';
 const GRACE_PERIOD_MS = 60_000;
 
 export class WaitingAlert {
-  #dueMs: number | null = null;
+  #timer: 'idle' | 'armed' | 'due' = 'idle';
   #isAlerted = false;
+
+  takeTimer(id: string): void {
+    if (id === TIMER && this.#timer === 'armed') this.#timer = 'due';
+  }
 
   /** Call after each step. `epochMs` is wall-clock time. */
   follow(replica: Replica, self: string, epochMs: number, effects: Effects): void {
@@ -28,16 +32,16 @@ export class WaitingAlert {
     const isWaiting =
       round?.agreement?.kind === 'waiting' && state.committed.bootstrap !== null && configuration !== null;
     if (!isWaiting) {
-      this.#dueMs = null;
+      this.#timer = 'idle';
       this.#isAlerted &&= !replica.inSync;
       return;
     }
-    if (this.#dueMs === null) {
+    if (this.#timer === 'idle') {
       const delayMs = GRACE_PERIOD_MS + replica.memberNames.indexOf(self) * ALERT_TURN_MS;
-      this.#dueMs = epochMs + delayMs;
+      this.#timer = 'armed';
       effects.timers.push({ type: 'arm', id: TIMER, delayMs });
     }
-    if (this.#isAlerted || epochMs < this.#dueMs) return;
+    if (this.#isAlerted || this.#timer !== 'due') return;
     this.#isAlerted = true;
     const present = replica.memberNames;
     const absent = configuration.nodes.map(({ name }) => name as string).filter((name) => !present.includes(name));
@@ -47,13 +51,9 @@ export class WaitingAlert {
     // Record the incidents, so that the cluster sends a recovery alert after this node has rejoined.
     const known = new Map(reportingOf(state).incidents.map((incident) => [incident.subject, incident]));
     for (const subject of services) {
-      const open = known.get(subject)?.endedMs === null ? known.get(subject) : undefined;
-      known.set(subject, {
-        ...alertedElsewhere(subject, epochMs),
-        ...open,
-        isAlerted: true,
-        isAlertedOutsidePrimary: true,
-      });
+      const open = findOpenIncident(reportingOf(state).incidents, subject);
+      const incident = open ?? blankIncident(subject, { epochMs, clusterMs: state.clusterMs });
+      known.set(subject, { ...incident, alert: 'sent-outside-primary' });
     }
     reportingOf(state).incidents = [...known.values()];
     const [here, away] = [listed(present), listed(absent)];

@@ -16,36 +16,33 @@ import {
   Text,
 } from '../../schema-parts.ts';
 
-/** An incident: the outage of a service, or a problem that needs an operator. */
-export const INCIDENT = {
+/** An incident: the outage of a service, or a problem that needs an operator. Its times are cluster times. */
+export const ServiceIncident = ReadonlyFields({
   subject: Name,
-  /**
-   * When the subject was last known to be healthy, by the wall clock of the node that recorded the incident. `null` if
-   * unknown.
-   */
+  /** `dc/alerts/incident-machine.ts` describes the states, and has their transitions. */
+  state: OneOf('suspected', 'reappeared', 'down', 'stopped', 'confirming', 'ended'),
+  /** An incident is `planned` if an operator has requested it, and no fault has followed. */
+  origin: OneOf('planned', 'unplanned'),
+  /** The alert about its beginning. Other members may not know of one that was sent outside the primary partition. */
+  alert: OneOf('unsent', 'sent', 'sent-outside-primary'),
+  /** When the subject was last known to be healthy, or `null` if that is unknown. */
   lastHealthyMs: NumOrNull,
-  /** When the grace period of its alert began, by the same clock. */
+  /** When the grace period of its alert began. */
   notedMs: Num,
+  /** Since when the resources have been running again. Set in the states `reappeared`, `confirming` and `ended`. */
+  recoveredMs: NumOrNull,
+  /** Added to its times, gives the wall clock of the node that opened the incident, or that ended it. */
+  epochOffsetMs: Num,
   /** Where the service ran. */
   node: Nullable(Name),
   /** The event log entry of the first fault or command. It is set once, when it is first known. */
   causeSeq: Nullable(Count),
-  /** The incident was unplanned: no operator requested it. */
-  isSudden: Flag,
-  /** The only evidence is that the service's node is unreachable. The service may still be running there. */
-  isUncertain: Flag,
-  /** The service is stopped on purpose, which is an outage but causes no alert. */
-  isStopped: Flag,
-  isAlerted: Flag,
   /** The summary of the problem for which an alert has asked an operator to act. */
   summary: Nullable(Text),
-  /** Since when the resources have been running again, while no later request of a client probe has been answered. */
-  recoveredMs: Type.Optional(Num),
-  /** The outages just before this one, which share its alerts: the `notedMs` of the first, and their total downtime. */
-  earlier: Type.Optional(ReadonlyFields({ notedMs: Num, count: Count, downtimeMs: NumOrNull, isEstimated: Flag })),
-  /** When the incident ended, or `null` while it lasts. */
-  endedMs: NumOrNull,
-};
+  /** The outages just before this one, which share its alerts: how much earlier they began, and their total downtime. */
+  earlier: Type.Optional(ReadonlyFields({ leadMs: Num, count: Count, downtimeMs: NumOrNull, isEstimated: Flag })),
+});
+export type ServiceIncident = Static<typeof ServiceIncident>;
 
 /**
  * How client probes contradict the state of a service's resources. `unanswered`: they run, but no node gets a response.
@@ -54,7 +51,8 @@ export const INCIDENT = {
 const ProbeFinding = OneOf('unanswered', 'partly-answered', 'served');
 export type ProbeFinding = Static<typeof ProbeFinding>;
 
-export const ConfirmedFinding = ReadonlyFields({ service: Name, finding: ProbeFinding });
+/** `sinceMs` is the cluster time at which the DC first saw the finding. */
+export const ConfirmedFinding = ReadonlyFields({ service: Name, finding: ProbeFinding, sinceMs: Num });
 export type ConfirmedFinding = Static<typeof ConfirmedFinding>;
 
 /** The services whose client probes get responses on one node, and those whose probes do not. */
@@ -111,8 +109,8 @@ export const IncidentUpdate = Type.Object({
   type: Type.Literal('incidents'),
   epoch: Epoch,
   /** New and changed incidents. */
-  incidents: Type.Array(Type.Object(INCIDENT)),
-  ended: ReadonlyList(INCIDENT.subject),
+  incidents: ReadonlyList(ServiceIncident),
+  ended: ReadonlyList(Name),
   /** The nodes whose failure would leave a resource with no node to run on. `null` if unknown, absent if unchanged. */
   takeoverGaps: Type.Optional(Nullable(ReadonlyList(RecordedGap))),
   /** Absent if unchanged. */

@@ -11,6 +11,7 @@ import type { ChangedAttributes, PlanAnnouncement } from '../../reporting/plan-e
 import { AVOIDED, UNREACHED } from '../state/agent-attributes.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import { isUnfit } from '../state/fitness.ts';
+import { isOpen, isUnplanned } from '../state/incidents.ts';
 import type { OperationInFlight } from '../state/instance.ts';
 import { entriesAfter, entriesOfKind, findEntry, reportingOf, seqAt } from './journal.ts';
 
@@ -110,7 +111,7 @@ export function noteArrival(
   if (last?.primitive.id === withoutNumber(resource) && (kind === 'promote') === (last.clone?.promotion != null))
     work.changes = work.changes.filter((each) => each !== change);
   // An outage outlasts the transition, for example until an operator has repaired the resource and cleared its failures.
-  const outage = incidents.find(({ subject, isSudden, endedMs }) => subject === service && isSudden && !endedMs);
+  const outage = incidents.find((each) => each.subject === service && isUnplanned(each) && isOpen(each));
   return outage?.causeSeq ?? change?.causeSeq ?? null;
 }
 

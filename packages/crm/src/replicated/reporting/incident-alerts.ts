@@ -3,16 +3,17 @@
 import type { ClusterConfiguration } from '@nyx/config';
 import type { StoredEntry } from '../../reporting/catalog.ts';
 import type { PartitionRole } from '../agreement/primary-component.ts';
+import type { ServiceIncident } from '../messages/alert-messages.ts';
 import type { MessageOf, Summary } from '../messages/messages.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import {
   ALERT_MAX_AGE_MS,
-  alertedElsewhere,
+  blankIncident,
   findIncident,
   hasAlert,
+  isAlerted,
   PENDING_ALERTS_MAX,
   type PendingAlert,
-  type ServiceIncident,
 } from '../state/incidents.ts';
 import type { Writer } from '../state/writer.ts';
 import { alertsCausedBy } from './alert-selection.ts';
@@ -32,11 +33,9 @@ export function applyIncidentUpdate(context: ReportingContext, update: MessageOf
   const { state, partitionRole, writer } = context;
   const changed = update.incidents.map((incident): ServiceIncident => {
     const before = findIncident(reportingOf(state).incidents, incident.subject);
-    const isFirstAlert = incident.isAlerted && before?.isAlerted !== true;
-    return {
-      ...incident,
-      isAlertedOutsidePrimary: isFirstAlert ? partitionRole !== 'primary' : (before?.isAlertedOutsidePrimary ?? false),
-    };
+    if (!isAlerted(incident)) return incident;
+    if (before && isAlerted(before)) return { ...incident, alert: before.alert };
+    return { ...incident, alert: partitionRole === 'primary' ? 'sent' : 'sent-outside-primary' };
   });
   const gone = new Set([...update.ended, ...changed.map(({ subject }) => subject)]);
   reportingOf(state).incidents = [
@@ -62,15 +61,15 @@ export function mergeAlertedIncidents(context: ReportingContext, summaries: read
   const { state, writer } = context;
   for (const subject of new Set(summaries.flatMap(({ alertedOutsidePrimary }) => alertedOutsidePrimary))) {
     const known = reportingOf(state).incidents.find((incident) => incident.subject === subject);
-    if (known?.isAlerted) continue;
-    const { epochMs } = writer;
-    const unknown = {
-      ...alertedElsewhere(subject, epochMs),
-      ...(isLive && { lastHealthyMs: epochMs, endedMs: epochMs }),
+    if (known && isAlerted(known)) continue;
+    const { clusterMs } = state;
+    const unknown: ServiceIncident = {
+      ...blankIncident(subject, { epochMs: writer.epochMs, clusterMs }),
+      ...(isLive && { state: 'ended', lastHealthyMs: clusterMs, recoveredMs: clusterMs }),
     };
     reportingOf(state).incidents = [
       ...reportingOf(state).incidents.filter((incident) => incident !== known),
-      { ...unknown, ...known, isAlerted: true, isAlertedOutsidePrimary: true },
+      { ...unknown, ...known, alert: 'sent-outside-primary' },
     ];
   }
 }
@@ -79,11 +78,28 @@ export function mergeAlertedIncidents(context: ReportingContext, summaries: read
  * Marks all alerted incidents as known to the primary partition. Members that join later receive them with the state.
  */
 export function markAlertsShared(state: ClusterState): void {
-  if (!reportingOf(state).incidents.some(({ isAlertedOutsidePrimary }) => isAlertedOutsidePrimary)) return;
-  reportingOf(state).incidents = reportingOf(state).incidents.map((incident) => ({
-    ...incident,
-    isAlertedOutsidePrimary: false,
-  }));
+  const reporting = reportingOf(state);
+  if (!reporting.incidents.some(({ alert }) => alert === 'sent-outside-primary')) return;
+  reporting.incidents = reporting.incidents.map((each) => (isAlerted(each) ? { ...each, alert: 'sent' } : each));
+}
+
+/**
+ * Ages the incidents by the time for which no manager has run. Cluster time stands still meanwhile, so only the wall clock
+ * shows that a cluster was shut down for a night.
+ */
+export function ageIncidents({ state, writer }: ReportingContext): void {
+  const reporting = reportingOf(state);
+  reporting.incidents = reporting.incidents.map((incident) => {
+    const { lastHealthyMs, notedMs, recoveredMs, epochOffsetMs } = incident;
+    const missedMs = Math.max(0, writer.epochMs - state.clusterMs - epochOffsetMs);
+    return {
+      ...incident,
+      lastHealthyMs: lastHealthyMs === null ? null : lastHealthyMs - missedMs,
+      notedMs: notedMs - missedMs,
+      recoveredMs: recoveredMs === null ? null : recoveredMs - missedMs,
+      epochOffsetMs: epochOffsetMs + missedMs,
+    };
+  });
 }
 
 /** Queues the alerts for the events that were logged since the last call, and drops expired and excess alerts. */

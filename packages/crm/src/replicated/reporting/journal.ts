@@ -31,6 +31,7 @@ export function appendEntry(state: ClusterState, writer: Writer, draft: EntryDra
   journal.push({
     seq: reporting.lastSeq,
     at: isoTime(writer.epochMs),
+    clusterMs: state.clusterMs,
     by: writer.by,
     kind: kindOf(draft),
     code: draft.code,
@@ -43,6 +44,9 @@ export function appendEntry(state: ClusterState, writer: Writer, draft: EntryDra
   if (journal.length > JOURNAL_MAX) journal.splice(0, journal.length - JOURNAL_MAX);
   return reporting.lastSeq;
 }
+
+/** Returns how long before the cluster time `nowMs` the entry was logged. */
+export const entryAgeMs = ({ clusterMs }: StoredEntry, nowMs: number): number => nowMs - (clusterMs ?? nowMs);
 
 /** Returns the number of the bookmarked event, or `null` if there is none. */
 export const seqAt = (state: ClusterState, bookmark: Bookmark): number | null =>
@@ -71,6 +75,10 @@ export const entriesAbout = (state: ClusterState, names: readonly string[]): rea
 /** Returns the entries of these kinds, oldest first. */
 export const entriesOfKind = (state: ClusterState, ...kinds: StoredEntry['kind'][]): readonly StoredEntry[] =>
   inOrder(kinds.flatMap((kind) => ofKind(reportingOf(state).journal, kind)));
+
+/** Whether the cluster has settled since the entry was logged. */
+export const hasSettledSince = (state: ClusterState, { seq }: StoredEntry): boolean =>
+  seq < (ofKind(reportingOf(state).journal, 'settled').at(-1)?.seq ?? 0);
 
 /** Returns the entry with the number `seq`, if the log has it. The log can skip numbers. */
 export function findEntry(state: ClusterState, seq: number | null): StoredEntry | undefined {

@@ -20,6 +20,7 @@ import { endRevokedUses, forgetCheckedUses, mergeCredentialUses, noteCredentialU
 import { guarded } from './guard.ts';
 import type { ReportingContext } from './incident-alerts.ts';
 import {
+  ageIncidents,
   applyAlertsDelivered,
   applyIncidentUpdate,
   markAlertsShared,
@@ -250,6 +251,7 @@ export const recordProbeDetails = recorder(
 );
 
 export const recordIncidents = recorder('updating the incidents', applyIncidentUpdate);
+export const recordMissedTime = recorder('aging the incidents', ageIncidents);
 export const recordDeliveries = recorder('noting delivered alerts', applyAlertsDelivered);
 export const recordAlertsOfOthers = recorder('merging the incidents', mergeAlertedIncidents);
 export const recordAlertsShared = recorder('sharing the incidents', markAlertsShared);

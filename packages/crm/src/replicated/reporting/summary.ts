@@ -21,7 +21,7 @@ export const summarizeReporting = (state: ClusterState, canBeOverruled: boolean)
       lastSeq: reporting.lastSeq,
       lastEventAt: reporting.journal.at(-1)?.at ?? null,
       alertedOutsidePrimary: reporting.incidents
-        .filter(({ isAlerted, isAlertedOutsidePrimary }) => isAlertedOutsidePrimary || (isAlerted && canBeOverruled))
+        .filter(({ alert }) => alert === 'sent-outside-primary' || (alert === 'sent' && canBeOverruled))
         .map(({ subject }) => subject),
       ...(Object.keys(reporting.credentialUses.seen).length > 0 && { credentialUses: reporting.credentialUses }),
     };

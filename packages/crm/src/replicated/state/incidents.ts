@@ -7,8 +7,9 @@
 import { indexBy } from '@nyx/foundation';
 import type { Static } from 'typebox';
 import type { OutagePeriod } from '../../reporting/service-events.ts';
-import { Flag, Num, ReadonlyFields, Text } from '../../schema-parts.ts';
-import { INCIDENT } from '../messages/alert-messages.ts';
+import { Num, ReadonlyFields, Text } from '../../schema-parts.ts';
+import type { ServiceIncident } from '../messages/alert-messages.ts';
+import type { Moment } from '../messages/moment.ts';
 
 /** The subject of an outage is the id of a top-level resource. That of a problem contains a space, which no id does. */
 export const problemSubject = (name: string, nodes: readonly string[]): string =>
@@ -20,49 +21,58 @@ const SUBJECT_NODES_MAX = 2;
 /** A planned interruption that is shorter than this is not kept in the history. */
 const PLANNED_OUTAGE_MIN_MS = 1000;
 
-export const ServiceIncident = ReadonlyFields({
-  ...INCIDENT,
-  /** The alert was sent outside the primary partition, so other members may not know of it. */
-  isAlertedOutsidePrimary: Flag,
-});
-export type ServiceIncident = Static<typeof ServiceIncident>;
+export const isOpen = ({ state }: ServiceIncident): boolean => state !== 'ended';
+export const isAlerted = ({ alert }: ServiceIncident): boolean => alert !== 'unsent';
+export const isUnplanned = ({ origin }: ServiceIncident): boolean => origin === 'unplanned';
+/** Whether the incident is planned work that has caused no alert. */
+export const isRoutine = (incident: ServiceIncident): boolean => !isUnplanned(incident) && !isAlerted(incident);
+/** Whether the only evidence is that the service's node was unreachable. */
+export const isUncertain = ({ state }: ServiceIncident): boolean => state === 'suspected' || state === 'reappeared';
 
 /**
  * `measuredMs` is how long clients got no response. Without it, the downtime is estimated as the time from when the
  * service was last known to be up until it was seen up again.
  */
 export function outagePeriodOf(incident: ServiceIncident, measuredMs: number | null = null): OutagePeriod {
-  const { subject, causeSeq, lastHealthyMs, notedMs, endedMs: endMs } = incident;
+  const { subject, causeSeq, lastHealthyMs, notedMs, epochOffsetMs } = incident;
+  const endMs = isOpen(incident) ? null : incident.recoveredMs;
   const downtimeMs =
     measuredMs ?? (lastHealthyMs === null || endMs === null ? null : Math.max(0, endMs - lastHealthyMs));
   const startMs =
     measuredMs === null || endMs === null ? (lastHealthyMs ?? notedMs) : Math.min(notedMs, endMs - measuredMs);
-  return { service: subject, causeSeq, startMs, endMs, downtimeMs, isEstimated: measuredMs === null };
+  return {
+    service: subject,
+    causeSeq,
+    startMs: startMs + epochOffsetMs,
+    endMs: endMs === null ? null : endMs + epochOffsetMs,
+    ...(endMs !== null && { endClusterMs: endMs }),
+    downtimeMs,
+    isEstimated: measuredMs === null,
+  };
 }
 
-/** An incident that members outside the primary partition have reported, and whose details are unknown. */
-export const alertedElsewhere = (subject: string, epochMs: number): ServiceIncident => ({
+/** An unplanned incident that is noted now, and whose details are unknown. */
+export const blankIncident = (subject: string, { epochMs, clusterMs }: Moment): ServiceIncident => ({
   subject,
+  state: 'down',
+  origin: 'unplanned',
+  alert: 'unsent',
   lastHealthyMs: null,
-  notedMs: epochMs,
+  notedMs: clusterMs,
+  recoveredMs: null,
+  epochOffsetMs: epochMs - clusterMs,
   node: null,
   causeSeq: null,
-  isSudden: true,
-  isUncertain: false,
-  isStopped: false,
-  isAlerted: true,
-  isAlertedOutsidePrimary: true,
   summary: null,
-  endedMs: null,
 });
 
 /** Whether clients lost a service. They did not if it turns out to have kept running, or is starting for the first time. */
-export function isOutage(
-  { subject, isSudden, isAlerted, lastHealthyMs }: ServiceIncident,
-  period: OutagePeriod,
-): boolean {
-  if (!isService(subject) || period.downtimeMs === 0) return false;
-  return isSudden || isAlerted || (lastHealthyMs !== null && (period.downtimeMs ?? Infinity) >= PLANNED_OUTAGE_MIN_MS);
+export function isOutage(incident: ServiceIncident, period: OutagePeriod): boolean {
+  if (!isService(incident.subject) || period.downtimeMs === 0) return false;
+  return (
+    !isRoutine(incident) ||
+    (incident.lastHealthyMs !== null && (period.downtimeMs ?? Infinity) >= PLANNED_OUTAGE_MIN_MS)
+  );
 }
 
 /** An event log entry for which an alert still has to be delivered. */
@@ -100,6 +110,9 @@ const incidentsAbout = indexBy(({ subject }: ServiceIncident) => subject);
 /** Returns the incident of a top-level resource or a problem. Each subject has at most one. */
 export const findIncident = (incidents: readonly ServiceIncident[], subject: string): ServiceIncident | undefined =>
   incidentsAbout(incidents, subject)[0];
+
+export const findOpenIncident = (incidents: readonly ServiceIncident[], subject: string): ServiceIncident | undefined =>
+  incidentsAbout(incidents, subject).find(isOpen);
 
 /**
  * How long an alert stays pending before one more member sends it. Longer than the default timeout of a delivery, so that

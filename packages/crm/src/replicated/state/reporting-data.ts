@@ -21,8 +21,8 @@ import {
   TextOrNull,
 } from '../../schema-parts.ts';
 import { CredentialUses } from '../messages/access-summary.ts';
-import { ConfirmedFinding, ProbeDetail, ProblemList } from '../messages/alert-messages.ts';
-import { PendingAlert, ServiceIncident } from './incidents.ts';
+import { ConfirmedFinding, ProbeDetail, ProblemList, ServiceIncident } from '../messages/alert-messages.ts';
+import { PendingAlert } from './incidents.ts';
 
 /** A failover logs four events for each resource. Its cause must outlast them, also in the largest permitted cluster. */
 export const JOURNAL_MAX = 5000;
@@ -33,6 +33,7 @@ const Entry = Type.Object({
   ...EVENT,
   seq: Count,
   at: Text,
+  clusterMs: Type.Optional(Num),
   by: Text,
   kind: Text,
   node: TextOrNull,

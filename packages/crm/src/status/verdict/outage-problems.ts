@@ -3,7 +3,7 @@
 import type { HealthState, NextStep } from '@nyx/contract';
 import { nextStepOf, type ProblemDraft, worstState } from '@nyx/contract/problems';
 import { joinSentences, listed, type NyxErrorCode, t, withPeriod } from '@nyx/foundation';
-import type { ResourceAssessment } from '../../health/services.ts';
+import { hasFailedToStart, type ResourceAssessment } from '../../health/services.ts';
 import { renderPhrase } from '../../reporting/phrases.ts';
 import {
   describeOutageCause,
@@ -87,7 +87,7 @@ export function withOutages(facts: HealthFacts, problems: readonly ProblemDraft[
         severity: condition === 'unknown' ? 'unknown' : isMinor ? 'warning' : 'critical',
         summary: stateSentence(condition, idsOf(all)),
         causes: [cause ? causeText(cause, all.length) : unknownReason(facts, id)],
-        nextStep: outageStep(facts, id, cause),
+        nextStep: withRollback(outageStep(facts, id, cause), facts.assessments.get(id)),
         ...facts.attemptFor(id),
         services: facts.servicesWith(idsOf(all)),
         nodes: cause && 'node' in cause ? [cause.node] : [],
@@ -111,6 +111,15 @@ const causeText = (cause: OutageCause, count: number): string =>
 
 const unknownReason = ({ status }: HealthFacts, top: string): string | undefined =>
   status.resources.find(({ id, group, state }) => (group ?? id) === top && state !== 'started')?.why;
+
+/** Adds the rollback of the change after which a service does not start, or does not answer. */
+function withRollback(step: NextStep | null, assessment: ResourceAssessment | undefined): NextStep | null {
+  const { health, rollbackVersion } = assessment ?? {};
+  if (!step || rollbackVersion === undefined || health?.is !== 'down') return step;
+  if (health.cause?.type !== 'unanswered' && !hasFailedToStart(health.cause)) return step;
+  const rollback = t`The outage began with the latest change of the configuration. Undoing it can interrupt other services that it affected. To undo it, run: nyxctl config rollback ${rollbackVersion}`;
+  return { ...step, text: joinSentences([withPeriod(step.text), rollback]) };
+}
 
 /** Returns the absent node that the outage waits for. */
 function awaitedNode(cause: OutageCause): string | null {

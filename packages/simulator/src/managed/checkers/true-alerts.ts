@@ -71,9 +71,12 @@ export class AlertsAreTrue implements ManagedChecker {
     }
   }
 
-  #noteEntry({ manager }: ManagedHost, { seq, kind, data, message }: Effects['journal'][number]): void {
+  #noteEntry({ manager }: ManagedHost, { seq, kind, data, message, parameters }: Effects['journal'][number]): void {
     if (this.#loggedMs.has(seq)) return;
     this.#loggedMs.set(seq, this.#cluster.queue.nowMs);
+    const { summaries, remaining } = parameters;
+    if (Array.isArray(summaries) && new Set([...summaries, remaining]).size <= summaries.length)
+      throw new Violation(this.property, `an alert names a resolved problem twice: ${message}`);
     const configuration = manager?.core.configuration;
     if (!configuration || (kind !== 'service-down' && kind !== 'service-back')) return;
     // A resource that was a service gets its recovery alert, whatever it has become since.
@@ -91,7 +94,9 @@ export class AlertsAreTrue implements ManagedChecker {
     if (managers.length === 0) this.#last.clear();
     for (const [subject, { from }] of this.#last) {
       const isKnown = managers.some(({ core }) =>
-        reportingOf(core.state).incidents.some((incident) => incident.isAlerted && incident.subject === subject),
+        reportingOf(core.state).incidents.some(
+          (incident) => incident.alert !== 'unsent' && incident.subject === subject,
+        ),
       );
       if (from?.isOver !== false && !isKnown) this.#last.delete(subject);
     }

@@ -120,6 +120,24 @@ const FAULTS: Readonly<Record<string, Fault>> = {
       clients.isRefused = false;
     },
   },
+  'change that breaks the service': {
+    cause: 'configuration-changed',
+    isPlanned: true,
+    strike({ clients, holder, ask, wait, random }) {
+      const before = holder.manager?.core.state.committed.document ?? '';
+      const changed = before.replace(`${random.pick(SERVICE_MEMBERS)}: { `, '$&parameters: { variant: "wrong" }, ');
+      ask({ type: 'configure', document: changed, origin: 'changed.yaml' });
+      for (let waitedMs = 0; clients.server && waitedMs < RECOVERY_MS; waitedMs++) wait(1);
+      clients.isRefused = true;
+      wait(30_000);
+      const advice = holder.manager?.core.status().verdict.problems[0]?.nextStep?.text;
+      if (!advice?.includes('nyxctl config rollback'))
+        throw new Violation('the status offers to undo the change that caused an outage', `it says: ${advice}`);
+      ask({ type: 'configure', document: before, origin: 'nyx.yaml' });
+      wait(10_000);
+      clients.isRefused = false;
+    },
+  },
   'stop and start': {
     cause: 'stop-requested',
     isPlanned: true,

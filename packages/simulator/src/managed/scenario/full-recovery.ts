@@ -168,7 +168,7 @@ export function describeIncompleteRecovery(
       : (subject === SERVICE ? SERVICE_MEMBERS : [subject]).every(isFound);
   const isDamaged = cluster.hosts.some(({ manager }) => manager?.toleratesDamagedReporting);
   const staleAlert = (isDamaged ? [] : reportingOf(state).incidents).find(
-    ({ subject, isAlerted }) => !subject.includes(' ') && isAlerted && isThere(subject),
+    ({ subject, alert }) => !subject.includes(' ') && alert !== 'unsent' && isThere(subject),
   );
   if (staleAlert) return `the last alert reported ${staleAlert.subject} as down, but it is running`;
   if (!terms.resources.includes(DATA) || terms.unmanaged.includes(DATA)) return null;

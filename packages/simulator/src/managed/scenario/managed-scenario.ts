@@ -524,8 +524,6 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
   // A scenario in which a client watches the service through one fault or command after another.
   clients: (drawn, random) => ({
     ...withFaults()(drawn),
-    // Guarantee 16 assumes synchronized clocks, because a new DC ends an outage that its predecessor has dated.
-    clockSkewMaxMs: Math.min(drawn.clockSkewMaxMs, 3000),
     terms: {
       ...drawn.terms,
       fencing: 'devices',

@@ -230,8 +230,7 @@ function runPhases(
   if (scenario.terms.hasSpareLink) flapSpareLink(cluster, random.pick(cluster.hosts), random.stream('links'));
   for (const each of promises) each.perform(() => nemesis.strikeNow());
   const faultsEndMs = queue.nowMs + scenario.faultPhaseMs;
-  // The history measures an outage by the wall clock, so the scenario that checks its downtimes has no steps.
-  if (!scenario.terms.hasClientProbe) stepClocks(cluster, random.stream('clock steps'), faultsEndMs);
+  stepClocks(cluster, random.stream('clock steps'), faultsEndMs);
   if (scenario.hasProcedures)
     new Procedures(cluster, operators, random.stream('procedures'), () => nemesis.strikeNow()).perform(faultsEndMs);
   else if (scenario.hasSingleFailures) new SingleFailures(cluster, random.stream('failures')).perform(faultsEndMs);

@@ -52,7 +52,12 @@ export class SimulatedAlertSender {
       });
     }
     const nextAtMs = this.#alerts.nextAtMs();
-    if (nextAtMs !== null && nextAtMs !== this.#retryAtMs) queue.after(nextAtMs - epochMs() + 1, () => this.#proceed());
+    if (nextAtMs !== null && nextAtMs !== this.#retryAtMs)
+      queue.after(nextAtMs - epochMs() + 1, () => {
+        // The clock may have stepped back, so that the same time needs another timer.
+        if (this.#retryAtMs === nextAtMs) this.#retryAtMs = null;
+        this.#proceed();
+      });
     this.#retryAtMs = nextAtMs;
   }
 }

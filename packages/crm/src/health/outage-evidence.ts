@@ -1,0 +1,75 @@
+/** Finds in the event log when an outage began, and which change led to it. Neither depends on when the DC looks. */
+
+import { namesInState, type PlacedPrimitive, serviceLayout, topLevelOf } from '@nyx/config';
+import {
+  entriesAbout,
+  entriesOfKind,
+  entryAgeMs,
+  findEntry,
+  hasSettledSince,
+  reportingOf,
+  seqAt,
+} from '../replicated/reporting/journal.ts';
+import type { ClusterState, ConfiguredState } from '../replicated/state/cluster-state.ts';
+import { findOpenIncident } from '../replicated/state/incidents.ts';
+import type { StoredEntry } from '../reporting/catalog.ts';
+
+/** A probe can miss 2 s, and reports a silence within 1.5 s of the last response. */
+const SILENCE_AFTER_START_MS = 3500;
+
+type View = ConfiguredState & { readonly clusterMs: number };
+
+/** Returns how long ago a resource that was lost with its node last ran there, or `null` if that is unknown. */
+export function msSinceLastHeard(view: View, placed: PlacedPrimitive, node: string): number | null {
+  const last = entriesOfKind(view.state, 'node-lost', 'node-joined').findLast((each) => each.node === node);
+  // The result of fencing can come before the loss.
+  const entry = last?.kind === 'node-lost' ? last : findEntry(view.state, seqAt(view.state, `node ${node}`));
+  const silentMs = entry?.data.silentMs ?? entry?.data.agentMs;
+  return entry && typeof silentMs === 'number' ? silentMs + msDownSince(view, placed, entry) : null;
+}
+
+/** A resource was last known to be healthy one monitor interval before its failure, unless a kernel event reported that. */
+export function msSinceLastHealthy(view: View, placed: PlacedPrimitive, failure: StoredEntry | undefined): number {
+  if (!failure) return 0;
+  const { trigger, intervalMs } = failure.data;
+  return (
+    (trigger === 'interval' && typeof intervalMs === 'number' ? intervalMs : 0) + msDownSince(view, placed, failure)
+  );
+}
+
+/** Returns the age of a fault, or 0 if the service may have outlived it. */
+function msDownSince({ state, configuration, clusterMs }: View, placed: PlacedPrimitive, fault: StoredEntry): number {
+  const users = serviceLayout(configuration).usersOf.get(topLevelOf(placed));
+  const hasAnswered = reportingOf(state).probeFindings.some(
+    ({ service, finding }) => finding === 'served' && users?.includes(service),
+  );
+  const hasOtherInstances = placed.clone && !placed.clone.promotion;
+  return hasAnswered || hasOtherInstances || hasSettledSince(state, fault) ? 0 : entryAgeMs(fault, clusterMs);
+}
+
+/** Whether the event is an operator's command or change of the configuration. */
+export const isRequest = (entry: StoredEntry | undefined): entry is StoredEntry =>
+  entry?.kind === 'command' || entry?.kind === 'configuration';
+
+/** Returns the request that started the service just before its probes became silent, at the cluster time `sinceMs`. */
+export function requestBeforeSilence({ state, configuration }: View, service: string, sinceMs: number): number | null {
+  const { services, members } = serviceLayout(configuration);
+  const names = (services.find(({ id }) => id === service)?.parts ?? [service])
+    .flatMap((part) => members.get(part) ?? [])
+    .flatMap((placed) => namesInState(configuration, placed));
+  const start = entriesAbout(state, names).findLast(({ data }) => typeof data.originSeq === 'number');
+  if (!start || entryAgeMs(start, sinceMs) > SILENCE_AFTER_START_MS) return null;
+  const request = findEntry(state, Number(start.data.originSeq));
+  return isRequest(request) && entryAgeMs(request, sinceMs) >= 0 ? request.seq : null;
+}
+
+/**
+ * Returns the version before the change of the configuration that has caused the outage of `top`. Returns `undefined`
+ * unless that change is the latest, because a rollback would undo the later ones too.
+ */
+export function versionBeforeOutage(state: ClusterState, top: string): number | undefined {
+  const { documentRevision, earlierRevisions } = state.committed;
+  const cause = findEntry(state, findOpenIncident(reportingOf(state).incidents, top)?.causeSeq ?? null);
+  const isLatest = cause?.kind === 'configuration' && cause.data.version === documentRevision?.version;
+  return isLatest ? earlierRevisions.at(-1)?.version : undefined;
+}
