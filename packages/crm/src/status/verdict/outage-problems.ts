@@ -118,7 +118,9 @@ function withRollback(step: NextStep | null, assessment: ResourceAssessment | un
   if (!step || rollbackVersion === undefined || health?.is !== 'down') return step;
   if (health.cause?.type !== 'unanswered' && !hasFailedToStart(health.cause)) return step;
   const rollback = t`The outage began with the latest change of the configuration. Undoing it can interrupt other services that it affected. To undo it, run: nyxctl config rollback ${rollbackVersion}`;
-  return { ...step, text: joinSentences([withPeriod(step.text), rollback]) };
+  if (hasFailedToStart(health.cause)) return { ...step, text: joinSentences([withPeriod(step.text), rollback]) };
+  // A restart with the same configuration cannot help.
+  return nextStepOf(joinSentences([t`Check the latest change, the service and its probe address.`, rollback]));
 }
 
 /** Returns the absent node that the outage waits for. */
