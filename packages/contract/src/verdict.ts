@@ -33,6 +33,7 @@ export const StepAction = Type.Object({
     Type.Literal('cleanup'),
     Type.Literal('unstandby'),
     Type.Literal('power-on'),
+    Type.Literal('fence'),
     Type.Literal('end-maintenance'),
     Type.Literal('test-fencing'),
     Type.Literal('recover', { description: 'Show the evidence and the choices that `nyxctl recover` shows.' }),

@@ -178,6 +178,7 @@ export function actOfStep({ type, resource, node }: StepAction): Act | null {
   if (type === 'restart' && resource) return ACTS.restart(resource);
   if (type === 'unstandby' && node) return ACTS.unstandby(node);
   if (type === 'power-on' && node) return ACTS.powerOn(node);
+  if (type === 'fence' && node) return ACTS.fence(node);
   if (type === 'cleanup') return ACTS.cleanup(resource ?? '');
   if (type !== 'end-maintenance') return null;
   return ACTS.maintenance(false, resource ?? node ?? '', resource ? 'resources' : node ? 'nodes' : null);

@@ -66,11 +66,13 @@ export class UnfitHosts {
       missingAgents.has(id) ||
       Object.values(parameters).some((value) => typeof value === 'object' && missingSecrets.has(value.secret));
     const stopped = stoppedByOperator(host, manager.core.state.committed);
+    const isHung = (each: ManagedHost, { primitive }: PlacedPrimitive): boolean =>
+      primitive.id === 'web' && this.#cluster.hungServers.has(each);
     const isDown = (placed: PlacedPrimitive): boolean =>
       placed.meta.critical &&
       placed.meta.targetRole !== 'Stopped' &&
       !stopped.has(placed.primitive.id) &&
-      !this.#cluster.hosts.some((each) => servesOn(each, placed));
+      !this.#cluster.hosts.some((each) => servesOn(each, placed) && !isHung(each, placed));
     const all = placedPrimitives(configuration);
     const isInTheWay = (placed: PlacedPrimitive): boolean =>
       isDown(placed) || hasRoleOn(host, placed.primitive.id, 'active');

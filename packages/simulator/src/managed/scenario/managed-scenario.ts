@@ -117,6 +117,8 @@ export interface ManagedScenario {
   readonly hasAcknowledgments?: boolean;
   /** True if `faults` only prepare the cluster for tests of the takeovers that its status promises. */
   readonly testsPromises?: boolean;
+  /** True if faults last until an operator repairs them as the status advises, instead of `faults`. */
+  readonly testsAdvice?: boolean;
 }
 
 export const MANAGED_FAULTS = [
@@ -456,6 +458,36 @@ const withDrbd: Narrowed = (drawn, random) => {
   return { ...base, terms, hasRecoveries: false, firstBootsMs: 10, faultsFromMs: 5000 };
 };
 
+/** Failures never expire here, so that only the advice can end them. */
+const withAdvice: Narrowed = (drawn, random) => {
+  const kind = random.pick(['devices', 'devices', 'witness', 'unfenced'] as const);
+  const hasWitness = kind === 'witness';
+  const nodes = !hasWitness && random.chance(0.25) ? [1, 2, 3] : [1, 2];
+  const hasVolume = kind !== 'unfenced' && random.chance(0.6);
+  return {
+    ...withFaults()(drawn),
+    nodeCount: nodes.length,
+    terms: {
+      ...drawn.terms,
+      nodes,
+      resources: [...SERVICE_MEMBERS, ...(hasVolume ? [DATA] : [])],
+      stickiness: random.pick([0, 100, 100, 100]),
+      failureTimeout: 'never',
+      fencing: hasWitness ? random.pick(['devices', 'none'] as const) : kind,
+      hasClientProbe: random.chance(0.7),
+      ...(hasWitness && { witness: WITNESS }),
+      ...(hasVolume && { volume: { promotesConsistent: hasWitness, usesClusterLink: !drawn.hasOtherNetwork } }),
+    },
+    agentMs: [20, 300],
+    failProbability: 0,
+    hangProbability: 0,
+    firstBootsMs: 10,
+    faultPhaseMs: 0,
+    hasRecoveries: random.chance(0.3),
+    testsAdvice: true,
+  };
+};
+
 const NAMED: Readonly<Record<string, Narrowed>> = {
   quiet: (drawn) => ({ ...withFaults()(drawn), failProbability: 0, hangProbability: 0 }),
   managers: withFaults('crashManager', 'crashAllManagers', 'stallManager', 'stallAllManagers', 'blackout', 'crashRing'),
@@ -539,6 +571,7 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
     hangProbability: 0,
     faultPhaseMs: 120_000,
   }),
+  advice: withAdvice,
   settings: withSettings,
   shapes: withShape,
   verdicts: withVerdicts,

@@ -64,18 +64,21 @@ export class Operators {
 
   /** Returns the command that makes `setting` the only rarely used setting of the configuration. */
   withSetting(setting: RareSetting): ClusterCommand {
-    return this.#change({ settings: [setting] });
+    return this.edited({ settings: [setting] });
   }
 
   /** Returns a command that adds, removes, replaces, disarms or arms the witness. */
   withOtherWitness(random: SeededRandom): ClusterCommand {
     const witness = otherWitness(this.#latest, random);
     this.#cluster.say(`the witness is to become ${JSON.stringify(witness)}`);
-    return this.#change({ witness });
+    return this.edited({ witness });
   }
 
-  /** Once the timing has been set, a ring may be slow, so the operator also chooses a long watchdog timeout. */
-  #change(change: Partial<DocumentTerms>): ClusterCommand {
+  /**
+   * Returns the command that changes the latest configuration. Once the timing has been set, a ring may be slow, so the
+   * operator also chooses a long watchdog timeout.
+   */
+  edited(change: Partial<DocumentTerms>): ClusterCommand {
     const terms = { ...this.#latest, stickiness: this.#latest.stickiness + 1, ...change };
     const { witness, settings } = terms;
     if (!witness?.watchdogMs || !settings?.some(({ document }) => document?.startsWith('timing:')))

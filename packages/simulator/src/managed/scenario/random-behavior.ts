@@ -16,6 +16,8 @@ export class RandomBehavior implements ClusterBehavior {
   isCalm = false;
   /** Nodes whose fence device is currently broken. */
   readonly brokenDevices = new Set<string>();
+  /** The operations that fail every time. */
+  readonly brokenAgents = new Set<{ readonly node: string; readonly resource: string; readonly operation: string }>();
   /** The DRBD volume that holds up the agents, if the cluster has one. */
   volume: DrbdVolume | undefined;
   readonly #scenario: ManagedScenario;
@@ -29,7 +31,15 @@ export class RandomBehavior implements ClusterBehavior {
   }
 
   agent(host: ManagedHost, operation: OperationInFlight): AgentRun {
-    return { ...this.#drawRun(operation), ...this.volume?.gateOf(host, operation) };
+    const isBroken = [...this.brokenAgents].some(
+      (each) =>
+        each.node === host.name && each.resource === operation.resource && each.operation === operation.operation,
+    );
+    return {
+      ...this.#drawRun(operation),
+      ...(isBroken && { takesEffect: false, exitCode: 1 }),
+      ...this.volume?.gateOf(host, operation),
+    };
   }
 
   #drawRun({ operation }: OperationInFlight): AgentRun {

@@ -13,6 +13,7 @@ import { ReplacedHostsStayPassive } from '../checkers/replaced-hosts.ts';
 import { RecipientsGetTheirEvents } from '../checkers/selected-alerts.ts';
 import { TicketsAreEnforced } from '../checkers/tickets.ts';
 import { SCENARIO_VERDICT_CHECKS, verdictCheckers } from '../checkers/true-verdict.ts';
+import { OfferedStepsAreSafe } from '../checkers/working-advice.ts';
 import { keepDamagingReporting } from '../world/corruption.ts';
 import { drawDifferingSettings, shareStateDisks } from '../world/differing-settings.ts';
 import { DATA, type DocumentTerms, documentOf, SERVICE_MEMBERS } from '../world/documents.ts';
@@ -20,6 +21,7 @@ import { DrbdVolume } from '../world/drbd-volume.ts';
 import { ManagedCluster } from '../world/managed-cluster.ts';
 import { fencesOnFailure } from '../world/rare-settings.ts';
 import { acknowledgingOperators } from './acknowledging-operators.ts';
+import { AdvisedRepair } from './advised-repair.ts';
 import { RingReloads } from './changing-votes.ts';
 import { ClientFaults } from './client-faults.ts';
 import { stepClocks } from './clock-steps.ts';
@@ -97,11 +99,12 @@ const appliesTo = (scenario: ManagedScenario, checker: ManagedChecker): boolean 
 /** Returns the checkers that apply only to some scenarios. */
 const checkersOf = (
   cluster: ManagedCluster,
-  { terms: { tickets, onFail, alertEvents, witness }, hasProcedures, hasAcknowledgments }: ManagedScenario,
+  { terms: { tickets, onFail, alertEvents, witness }, hasProcedures, hasAcknowledgments, testsAdvice }: ManagedScenario,
   { volume }: RandomBehavior,
 ): readonly ManagedChecker[] => [
   ...(witness === undefined ? [] : witnessCheckers(cluster)),
   ...(volume ? [volume] : []),
+  ...(testsAdvice ? [new OfferedStepsAreSafe()] : []),
   ...(hasProcedures ? [new ProceduresNeverFence(cluster)] : []),
   ...(hasAcknowledgments ? verdictCheckers(cluster, SCENARIO_VERDICT_CHECKS) : []),
   ...(alertEvents ? [new RecipientsGetTheirEvents(cluster, alertEvents)] : []),
@@ -110,9 +113,13 @@ const checkersOf = (
 ];
 
 /** The availability checker does not evaluate tickets, conditions or capacities. With those, it tests only promises. */
-const watchedService = ({ settings, tickets, shape }: DocumentTerms, { volume }: RandomBehavior): WatchedService => ({
+const watchedService = (
+  { settings, tickets, shape }: DocumentTerms,
+  { volume, brokenAgents }: RandomBehavior,
+): WatchedService => ({
   resources: settings || tickets || shape ? [] : [DATA, ...SERVICE_MEMBERS],
   boundMs: AVAILABLE_WITHIN_MS,
+  hasBrokenAgent: ({ name }) => [...brokenAgents].some(({ node, operation }) => node === name && operation === 'start'),
   ...(volume && { volume }),
 });
 
@@ -145,12 +152,13 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
   behavior.volume = scenario.terms.volume && new DrbdVolume(cluster, scenario.terms.volume);
   const isScripted =
     scenario.hasProcedures ||
+    scenario.testsAdvice ||
     scenario.hasSingleFailures ||
     scenario.interruptsFailovers ||
     scenario.terms.hasClientProbe;
   for (const { requester, kind } of scenario.unreachableDevices ?? [])
     cluster.devices.disconnect(requester, null, kind);
-  if (scenario.hasProcedures) shareStateDisks(cluster);
+  if (scenario.hasProcedures || scenario.testsAdvice) shareStateDisks(cluster);
   else if (!isScripted) drawDifferingSettings(cluster, random.stream('differing settings'));
   const isWanted = (checker: ManagedChecker): boolean =>
     appliesTo(scenario, checker) && !except.some((word) => checker.property.includes(word));
@@ -174,7 +182,7 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
   const operators = new Operators(cluster, scenario.terms);
   if (scenario.terms.shape) cluster.addChecker(new ShapeAgents(cluster, operators, behavior, random.stream('shape')));
   const oldHosts = new ReplacedHostsStayPassive();
-  const parts = { scenario, behavior, operators, availability, promises, oldHosts };
+  const parts = { scenario, behavior, operators, availability, promises, oldHosts, coverage };
   const nemesis = new ManagedNemesis(cluster, parts, random.stream('nemesis'), skippedFaults ?? new Set(), (fault) => {
     faults.push(fault);
     availability.restartClock();
@@ -203,6 +211,8 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
 
 interface RunParts {
   readonly scenario: ManagedScenario;
+  readonly behavior: RandomBehavior;
+  readonly coverage: ManagedCoverage;
   readonly operators: Operators;
   readonly availability: ServiceIsAvailable;
   readonly promises: readonly PromisedTakeovers[];
@@ -210,12 +220,8 @@ interface RunParts {
   readonly oldHosts: ManagedChecker;
 }
 
-function runPhases(
-  cluster: ManagedCluster,
-  { scenario, operators, availability, promises, oldHosts }: RunParts,
-  nemesis: ManagedNemesis,
-  random: SeededRandom,
-): void {
+function runPhases(cluster: ManagedCluster, parts: RunParts, nemesis: ManagedNemesis, random: SeededRandom): void {
+  const { scenario, operators, availability, promises, oldHosts } = parts;
   const { queue } = cluster;
   const runUntil = (untilMs: number): void => {
     while (queue.runNext(untilMs));
@@ -223,6 +229,7 @@ function runPhases(
   drawWitnessEquipment(cluster, random.stream('witness'));
   for (const host of cluster.hosts) cluster.boot(host, random.unit() * scenario.firstBootsMs);
   runUntil(scenario.faultsFromMs ?? scenario.firstBootsMs);
+  if (scenario.testsAdvice) return new AdvisedRepair(cluster, parts, random.stream('advice')).perform();
   if (scenario.hasAcknowledgments) {
     cluster.looksPerStatus = 2;
     cluster.addChecker(acknowledgingOperators(cluster, random.stream('acknowledgments')));

@@ -9,8 +9,7 @@ const CLIENT_EVERY_MS = 50;
 const PROBE_EVERY_MS = 500;
 
 export class SimulatedClients {
-  /** The hosts whose web server answers no request until it is stopped. */
-  readonly hung = new Set<ManagedHost>();
+  readonly hung: ManagedCluster['hungServers'];
   /** The hosts whose own probes do not reach the service. */
   readonly blind = new Set<ManagedHost>();
   /** No web server answers, even after a restart. */
@@ -22,6 +21,7 @@ export class SimulatedClients {
 
   constructor(cluster: ManagedCluster) {
     this.#cluster = cluster;
+    this.hung = cluster.hungServers;
     this.#every(CLIENT_EVERY_MS, () => {
       for (const host of this.hung) if (!host.agents?.active.has('web')) this.hung.delete(host);
       if (!this.server) this.unservedMs += CLIENT_EVERY_MS;

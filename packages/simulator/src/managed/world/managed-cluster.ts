@@ -84,6 +84,8 @@ export class ManagedCluster implements Checker {
   readonly devices = new FenceDevices(this);
   readonly watchdogs = new WitnessWatchdogs(this);
   readonly witness: WitnessStores;
+  /** The hosts whose web server answers no request until it is stopped. */
+  readonly hungServers = new Set<ManagedHost>();
   /** The hosts that may write to the shared disk. Relevant only with fabric fencing. */
   readonly registered = new Set<string>();
   /** The fence agents currently operating on the shared disk, each with the manager that started it. */

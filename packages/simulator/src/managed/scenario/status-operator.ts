@@ -1,0 +1,125 @@
+/**
+ * An operator who knows only the status of one node. It follows the most urgent step that it has not followed yet. It can see
+ * whether a host has power, but not what is broken.
+ */
+import type { HealthProblem, StatusView } from '@nyx/contract';
+import type { SeededRandom } from '../../world/seeded-random.ts';
+import type { FollowedStep } from '../checkers/working-advice.ts';
+import type { ManagedCluster } from '../world/managed-cluster.ts';
+import type { ManagedHost } from '../world/managed-host.ts';
+import type { LastingFaults } from './lasting-faults.ts';
+import type { Operators } from './operators.ts';
+import { commandOf, isPostponed, type Task, tasksOf } from './step-reading.ts';
+
+/** The time from a manual power-off until the operator is back at the terminal. */
+const WALK_MS = 2000;
+/** How many looks the operator waits while a more urgent problem says that Nyx is handling it. */
+const PATIENT_LOOKS = 10;
+
+const keyOf = ({ id, nextStep }: HealthProblem): string => `${id} ${nextStep?.text}`;
+
+interface Means {
+  readonly faults: Pick<LastingFaults, 'repair'>;
+  readonly editor: Pick<Operators, 'edited'>;
+  /** True if the operator continues without absent nodes where a step offers that, instead of starting them. */
+  readonly prefersRecovery: boolean;
+}
+
+export class StatusOperator {
+  readonly #cluster: ManagedCluster;
+  readonly #means: Means;
+  #terminal: ManagedHost;
+  /** The steps of the last status, with the number of looks for which each has been shown. */
+  #shown = new Map<string, { looks: number; isFollowed: boolean }>();
+
+  constructor(cluster: ManagedCluster, means: Means, random: SeededRandom) {
+    this.#cluster = cluster;
+    this.#means = means;
+    this.#terminal = random.pick(cluster.hosts);
+  }
+
+  /** Reads the status, and follows one step at most. A step that has only just appeared may belong to a passing state. */
+  look(): FollowedStep | null {
+    const status = this.#readStatus();
+    const problems = status?.verdict.problems ?? [];
+    this.#shown = new Map(
+      problems.map(keyOf).map((key) => [key, this.#shown.get(key) ?? { looks: 0, isFollowed: false }]),
+    );
+    for (const shown of this.#shown.values()) shown.looks++;
+    for (const problem of problems) {
+      const shown = this.#shown.get(keyOf(problem));
+      if (!status || !shown || shown.looks < (problem.nextStep ? 2 : PATIENT_LOOKS)) return null;
+      if (shown.isFollowed || !problem.nextStep || isPostponed(problem)) continue;
+      shown.isFollowed = true;
+      return this.#follow(status, problem);
+    }
+    return null;
+  }
+
+  #readStatus(): StatusView | undefined {
+    const { hosts } = this.#cluster;
+    if (!this.#terminal.answers) this.#terminal = hosts.find(({ answers }) => answers) ?? this.#terminal;
+    if (this.#terminal.answers) return this.#terminal.manager?.core.status();
+    // Without any daemon there is no status, and nyxctl says to start one.
+    this.#start(this.#terminal);
+    return undefined;
+  }
+
+  #follow(status: StatusView, problem: HealthProblem): FollowedStep {
+    const cluster = this.#cluster;
+    const { text = '', action = null } = problem.nextStep ?? {};
+    cluster.say(`STEP on ${status.seenBy}: ${problem.summary} ${problem.cause ?? ''} -> ${text}`);
+    const step: FollowedStep = { status, problem, text, atMs: cluster.queue.nowMs, request: null };
+    const command = () => action && commandOf(cluster, this.#terminal, action);
+    const run = (): void => {
+      const wanted = command();
+      if (wanted) step.request = cluster.ask(this.#terminal, wanted);
+    };
+    const tasks = tasksOf(problem);
+    const isAlternative = action?.type === 'fence' || tasks.some(({ task }) => task === 'start');
+    const prefersCommand = action?.type !== 'recover' || this.#means.prefersRecovery;
+    if (isAlternative && prefersCommand && command()) {
+      run();
+      // The rest of the step says what to do if the host boots, but does not rejoin.
+      if (action?.type === 'power-on') this.#shown.set(keyOf(problem), { looks: -5, isFollowed: false });
+      return step;
+    }
+    cluster.queue.after(0, () => {
+      for (const { task, nodes } of tasks) this.#perform(task, nodes, step);
+      if (!isAlternative) cluster.queue.after(tasks.some(({ task }) => task === 'power off') ? WALK_MS : 0, run);
+    });
+    return step;
+  }
+
+  #perform(task: Task, nodes: readonly string[], step: FollowedStep): void {
+    const cluster = this.#cluster;
+    const { faults, editor } = this.#means;
+    switch (task) {
+      case 'start':
+        for (const node of nodes) this.#start(cluster.host(node));
+        return;
+      case 'power off':
+        for (const node of nodes) cluster.cutPower(cluster.host(node), 'switched off by the operator');
+        return;
+      case 'manage':
+      case 'keep configuration':
+        step.request = cluster.ask(this.#terminal, editor.edited(task === 'manage' ? { unmanaged: [] } : {}));
+        return;
+      case 'witness':
+      case 'replication':
+        return faults.repair(
+          task,
+          cluster.hosts.map(({ name }) => name),
+        );
+      default:
+        return faults.repair(task, nodes, `${step.problem.summary} ${step.text}`.split(/\W+/));
+    }
+  }
+
+  #start(host: ManagedHost): void {
+    // systemctl reports a daemon that cannot be read from the disk.
+    if (!host.ring.isUp && !host.canStartDaemon) this.#means.faults.repair('disk', [host.name]);
+    if (host.isPowered) this.#cluster.startRing(host);
+    else this.#cluster.boot(host);
+  }
+}

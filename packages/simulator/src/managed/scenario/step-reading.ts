@@ -1,0 +1,77 @@
+/**
+ * How a simulated operator understands a next step (decision 0131). The English text is what is being tested, so the operator
+ * reads it, and does nothing that it does not ask for.
+ */
+import type { HealthProblem, StepAction } from '@nyx/contract';
+import type { ClusterCommand } from '@nyx/crm/core';
+import type { ManagedCluster } from '../world/managed-cluster.ts';
+import type { ManagedHost } from '../world/managed-host.ts';
+import type { Part } from './lasting-faults.ts';
+
+export type Task = Part | 'start' | 'power off' | 'manage' | 'keep configuration';
+
+const NODES = '(node-\\d(?:(?:, | and |, and )node-\\d)*)';
+
+/** A task applies to the nodes that its phrase names, or else to those of the problem. */
+const PHRASES: readonly (readonly [phrase: string, ...Task[]])[] = [
+  [`repair the system disk of ${NODES}`, 'disk'],
+  ['free space on the state disk', 'disk'],
+  [`check the system disk, the free space in /run and the process limit on ${NODES}`, 'disk', 'launches'],
+  ['fix the cause on that node', 'launches'],
+  [`fix the cause(?: on ${NODES})?, then`, 'agent'],
+  ['fix the error that the resource agent reports', 'agent'],
+  ['repair the fence device', 'fence device'],
+  ['repair the witness', 'witness'],
+  ['reconnect the other replica|repair the replication link', 'replication'],
+  ['repair the links to it', 'network'],
+  [`start or reconnect (?:${NODES}|the missing nodes)`, 'network', 'start'],
+  [`make sure that ${NODES} is powered on and connected`, 'network', 'start'],
+  ['if it has booted, check its network', 'network', 'start'],
+  [`\\bstart (?:nyx on )?${NODES}`, 'start'],
+  [`if ${NODES} is off, start it`, 'start'],
+  ['start more nodes', 'start'],
+  [`make sure that ${NODES} is powered off`, 'power off'],
+  ['to remove the setting is-managed', 'manage'],
+  ['to keep the current one', 'keep configuration'],
+];
+
+const nodesIn = (text = ''): readonly string[] | null => text.match(/node-\d/g);
+
+export const isPostponed = ({ nextStep }: HealthProblem): boolean => nextStep?.text.startsWith('First solve') === true;
+
+/** Returns the manual work that the problem's next step asks for. */
+export const tasksOf = ({ nextStep, nodes, summary }: HealthProblem) =>
+  PHRASES.flatMap(([phrase, ...tasks]) => {
+    const match = new RegExp(phrase, 'i').exec(nextStep?.text ?? '');
+    const named = nodesIn(match?.[1]) ?? (nodes.length > 0 ? nodes : nodesIn(summary)) ?? [];
+    return match ? tasks.map((task) => ({ task, nodes: named })) : [];
+  });
+
+/** Returns the command that the action sends from `host`, or `null` if it only shows something or needs a false confirmation. */
+export function commandOf(cluster: ManagedCluster, host: ManagedHost, action: StepAction): ClusterCommand | null {
+  const { type, node, resource } = action;
+  const nodes = node === null ? [] : [node];
+  switch (type) {
+    case 'start':
+    case 'restart':
+      return { type, resource: resource ?? '' };
+    case 'cleanup':
+      return { type, resource, node };
+    case 'unstandby':
+      return { type, nodes };
+    case 'end-maintenance':
+      return { type: 'maintenance', begins: false, nodes, resources: resource === null ? [] : [resource] };
+    case 'power-on':
+      return cluster.host(node ?? '').isPowered ? null : { type, node: node ?? '' };
+    case 'fence':
+      return { type, node: node ?? '', confirm: node ?? '' };
+    case 'recover': {
+      const absent = host.manager?.core.recovery().absent.map(({ name }) => name) ?? [];
+      const confirm = node === null ? absent : nodes;
+      return confirm.some((name) => cluster.host(name).isPowered) ? null : { type, confirm };
+    }
+    case 'test-fencing':
+    case 'explain':
+      return null;
+  }
+}
