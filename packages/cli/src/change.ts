@@ -86,7 +86,8 @@ export function printMoves(context: CommandContext, outcome: Outcome): void {
   const plain: Style = (same) => same;
   const width = widest([...mentionedIn(outcome)]);
   const printResource = (resource: string, text: string, style: Style): void => {
-    const head = `  ${resource.padEnd(width)}  `;
+    // A reason can begin with the name itself.
+    const head = text.startsWith(`${resource} `) ? '  ' : `  ${resource.padEnd(width)}  `;
     for (const line of hangingText(head, text, terminal.columns)) {
       terminal.print(line.slice(0, head.length) + style(line.slice(head.length)));
     }

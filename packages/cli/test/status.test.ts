@@ -50,10 +50,14 @@ const aloneRing = async (
 };
 
 describe('the status screen', () => {
-  it('explains an OCF exit code', () => {
-    const status = statuses.failedResourceStatus();
-    status.failures = status.failures.map((failure) => ({ ...failure, exitCode: 5 }));
-    expect(statusScreen(status, { columns: 200, styles: plainStyles }).join()).toContain('(not installed)');
+  it('explains an OCF exit code, unless its name would mislead', () => {
+    const screenFor = (exitCode: number): string => {
+      const status = statuses.failedResourceStatus();
+      status.failures = status.failures.map((failure) => ({ ...failure, exitCode }));
+      return statusScreen(status, { columns: 200, styles: plainStyles }).join();
+    };
+    expect(screenFor(4)).toContain('(insufficient privileges)');
+    expect(screenFor(5)).not.toContain('not installed');
   });
 
   it.each(['exit code 5', 'exit code 5, no such file'])('prints the exit code only once: %s', (reason) => {

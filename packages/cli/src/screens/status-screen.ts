@@ -23,8 +23,8 @@ function failureLines(status: StatusView, { columns, styles }: ScreenOptions): s
   const { failures, at: now } = status;
   if (failures.length === 0) return [];
   const lines = failures.flatMap(({ resource, node, operation, exitCode, reason, at }) => {
-    // Exit codes 0 and 1 are too generic to explain.
-    const meaning = exitCode !== null && exitCode > 1 ? describeOcfExit(exitCode) : '';
+    // Exit codes 0 and 1 are too generic to explain. Agents also return 5, "not installed", for a missing device or a bad file.
+    const meaning = exitCode !== null && exitCode > 1 && exitCode !== 5 ? describeOcfExit(exitCode) : '';
     return [
       `  ${styles.bad('✗')} ${resource}  ${operation} on ${node} at ${momentNear(at, now)}${reason.includes(meaning) ? '' : ` (${meaning})`}`,
       ...(isInProblems(status, reason) ? [] : hangingText('      ', printable(reason), columns).map(styles.dim)),
