@@ -59,6 +59,8 @@ export interface ProblemDraft {
   readonly error?: string;
   /** `null` only if Nyx is handling the problem. */
   readonly nextStep: NextStep | null;
+  /** The next step changes the configuration, which the cluster refuses at times. */
+  readonly needsChange?: true;
   readonly services?: readonly string[];
   readonly nodes?: readonly string[];
   readonly failure?: NonNullable<HealthProblem['failure']>;

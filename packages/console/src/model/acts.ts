@@ -114,12 +114,12 @@ export const ACTS = {
       command: `nyxctl start ${resource}`,
     }),
   /** Clears the failures of a resource, or all failures if `resource` is empty. */
-  cleanup: (resource: string): Act =>
+  cleanup: (resource: string, node: string | null = null): Act =>
     act('cleanup', 'light', resource, {
-      planned: { type: 'cleanup', resource: resource || null, node: null },
+      planned: { type: 'cleanup', resource: resource || null, node },
       path: resource === '' ? 'cleanup' : at('resources', resource, 'cleanup'),
-      body: undefined,
-      command: `nyxctl cleanup ${resource}`.trim(),
+      body: node === null ? undefined : { node },
+      command: ['nyxctl cleanup', resource, node && `--node ${node}`].filter(Boolean).join(' '),
     }),
   /** Turns maintenance mode on or off for a resource or node, or for the whole cluster if `kind` is null. */
   maintenance: (on: boolean, target: string, kind: 'resources' | 'nodes' | null): Act =>
@@ -179,7 +179,7 @@ export function actOfStep({ type, resource, node }: StepAction): Act | null {
   if (type === 'unstandby' && node) return ACTS.unstandby(node);
   if (type === 'power-on' && node) return ACTS.powerOn(node);
   if (type === 'fence' && node) return ACTS.fence(node);
-  if (type === 'cleanup') return ACTS.cleanup(resource ?? '');
+  if (type === 'cleanup') return ACTS.cleanup(resource ?? '', node);
   if (type !== 'end-maintenance') return null;
   return ACTS.maintenance(false, resource ?? node ?? '', resource ? 'resources' : node ? 'nodes' : null);
 }

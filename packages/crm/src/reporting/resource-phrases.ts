@@ -94,7 +94,8 @@ export const RESOURCE_PHRASES = {
     lost
       ? t`I/O on ${resource} is suspended on ${node} until ${lost} is fenced`
       : t`I/O on ${resource} is suspended on ${node} until the cluster has recorded that ${node} has the up-to-date data`,
-  'recover-if-off': ({ lost }: With<'lost'>) => t`If ${lost} is powered off, run: nyxctl recover`,
+  'recover-if-off': ({ lost }: With<'lost'>) =>
+    t`A false confirmation can destroy data. If ${lost} is powered off, run: nyxctl recover`,
   'check-log': ({ node }: With<'node'>) =>
     t`Check the log on ${node} for the cause, such as a full disk: journalctl -u nyxd -n 20`,
 

@@ -2,14 +2,14 @@
 
 import { suspicionTimeoutOf } from '@nyx/config';
 import type { Countdown } from '@nyx/contract';
-import { t } from '@nyx/foundation';
+import { listed, t } from '@nyx/foundation';
 import { absenceTimeoutMs } from '../dc/fencing/absence-watch.ts';
 import { fencingObstacle } from '../health/readiness.ts';
 import { toEpochMs } from '../replicated/messages/moment.ts';
 import { entryAgeMs, findEntry, seqAt } from '../replicated/reporting/journal.ts';
 import { findNode } from '../replicated/state/cluster-state.ts';
 import { mayRunSomething } from '../replicated/state/instance-queries.ts';
-import { isInAttempt, nextAttemptMs } from '../replicated/state/retries.ts';
+import { isInAttempt, nextAttemptMs, retriesOf } from '../replicated/state/retries.ts';
 import { selfFencingMs } from '../replicated/state/witness-terms.ts';
 import { isoTime } from '../replicated/state/writer.ts';
 import type { StatusInput } from './view-input.ts';
@@ -53,5 +53,7 @@ export function countdownFor(input: StatusInput, name: string): Countdown | null
 export function attemptFor(input: StatusInput, resource: string): { readonly countdown?: Countdown } | null {
   const atMs = nextAttemptMs(input.state, resource);
   if (atMs === null) return isInAttempt(input.state, resource) ? {} : null;
-  return { countdown: { label: t`Time until the next attempt`, endsAt: isoTime(toEpochMs(input, atMs)) } };
+  const next = retriesOf(input.state, resource).find(({ sinceMs, durationMs }) => sinceMs + durationMs === atMs);
+  const label = t`Time until the next attempt on ${listed(next?.nodes ?? [])}`;
+  return { countdown: { label, endsAt: isoTime(toEpochMs(input, atMs)) } };
 }

@@ -14,7 +14,7 @@ import type { StatusInput } from './view-input.ts';
 
 type Cluster = Pick<StatusInput, 'state' | 'configuration'>;
 
-/** Returns the volume's peers if they are all gone and the replica on `node` waits for them. Otherwise returns `null`. */
+/** Returns the volume's peers if they are all gone or disconnected, and the replica on `node` waits for them. Otherwise returns `null`. */
 function waitOf(cluster: ConfiguredState, disk: ReplicatedDisk, { name: node, replicas }: NodeRecord) {
   const { state, configuration } = cluster;
   const copy = replicas.find(({ name }) => name === disk.name);
@@ -23,10 +23,16 @@ function waitOf(cluster: ConfiguredState, disk: ReplicatedDisk, { name: node, re
   const peers = replicaPeers(cluster, disk, node);
   // Without fencing, a dead peer stays lost.
   const isAbsent = (peer: NodeRecord) => isGone(peer) || (peer.condition === 'lost' && !configuration.fencing.enabled);
-  if (peers.length === 0 || !peers.every(isAbsent) || !isVolumeManaged(cluster, disk, node)) return null;
+  const isConnecting = (each: typeof copy) =>
+    each.name === disk.name && each.connection === 'Connecting' && !each.primary;
+  const isDisconnected =
+    isConnecting(copy) && peers.every((peer) => isOnline(peer) && peer.replicas.some(isConnecting));
+  if (peers.length === 0 || !(isDisconnected || peers.every(isAbsent)) || !isVolumeManaged(cluster, disk, node))
+    return null;
   return {
     disk,
     node,
+    isDisconnected,
     peers: peers.map(({ name }) => name),
     isUsable: localDiskRefusal(disk.resource, node, copy) === null,
   };
@@ -55,6 +61,8 @@ export function recoveryAdviceIn({ state, configuration }: Cluster): (resource: 
     const [first] = own;
     if (!first) return null;
     const { node, peers } = first;
+    if (first.isDisconnected)
+      return t`If the replicas do not connect within a minute, repair the replication link between ${listedInFull([node, ...peers])}.`;
     if (own.some(({ isUsable }) => !isUsable))
       return t`Start ${listedInFull(peers)}, because ${node} has no complete copy of the data.`;
     const volumes = own.filter((each) => each.node === node).map(({ disk }) => disk.resource);

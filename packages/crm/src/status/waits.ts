@@ -197,8 +197,8 @@ export const recoveryRemedy = (input: StatusInput, absent: readonly NodeRecord[]
 /** The command shows the evidence and the risk, and asks for a confirmation. */
 const recoveryStep = (absent: readonly NodeRecord[]): string =>
   absent.length === 1
-    ? t`To continue without it, run: nyxctl recover`
-    : t`To continue without them, run: nyxctl recover`;
+    ? t`To continue without it, which can lose its latest changes, run: nyxctl recover`
+    : t`To continue without them, which can lose their latest changes, run: nyxctl recover`;
 
 /** Describes in one sentence what blocks the members. Returns `null` if they are not blocked. */
 export function describeClusterWait(input: StatusInput): string | null {
@@ -262,9 +262,9 @@ export function waitWarnings(input: StatusInput): DetailedWarning[] {
   if (agreement.kind === 'agreed' && !input.isCurrent) {
     const others = listed(members.filter((name) => name !== self.name));
     return awaited(
-      t`Start more nodes. If the missing nodes are powered off, run systemctl restart nyxd on ${others}, then run on this node: nyxctl recover.`,
+      t`Start or reconnect the missing nodes. A recovery can lose their latest changes. If they are powered off, run systemctl restart nyxd on ${others}, then run on this node: nyxctl recover.`,
     );
   }
-  const start = t`Start ${namesOf(absent)}.`;
+  const start = t`Start or reconnect ${namesOf(absent)}.`;
   return awaited(joinSentences([start, recoveryRemedy(input, absent)]), joinSentences([start, recoveryStep(absent)]));
 }

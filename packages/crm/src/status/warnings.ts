@@ -229,7 +229,7 @@ const failedFencingWarnings = (input: StatusInput): DetailedWarning[] =>
       summary: t`Failover is blocked: ${target} could not be fenced.`,
       ...(hasDevice ? { error } : { causes: [error] }),
       nextStep: nextStepOf(
-        t`Make sure that ${target} is powered off, or data can be destroyed. Then run: nyxctl recover`,
+        t`Make sure that ${target} is powered off, or data can be destroyed. That interrupts its services. Then run: nyxctl recover`,
         { type: 'recover', node: target },
       ),
       details: [remedy],
@@ -266,17 +266,19 @@ function missingDeviceWarnings({ state, configuration }: StatusInput): DetailedW
     }));
 }
 
-function sparedNodeWarnings({ state, configuration, plan, epochMs, clusterMs }: StatusInput): Warning[] {
+function sparedNodeWarnings({ state, configuration, plan, epochMs, clusterMs }: StatusInput): DetailedWarning[] {
   if (!configuration || !plan?.assignment.resources.some(({ blocked }) => blocked)) return [];
   return clusterModel({ state, configuration, epochMs, clusterMs, quorate: true })
     .nodes.flatMap(({ name, blocksOnFailedStop }) => (blocksOnFailedStop ? [name] : []))
     .filter((node) => plan.assignment.resources.some((each) => each.blocked && each.currentNodes.includes(node)))
-    .map((node) =>
-      warning(
-        'NYX_CLUSTER_STOP_BLOCKED',
-        t`${node} could not stop ${listed(failedStopsOn(state, node))}, and is not fenced because no other node could take over`,
-      ),
-    );
+    .map((node) => {
+      const stuck = failedStopsOn(state, node);
+      const resource = withoutNumber(stuck[0] ?? '');
+      const message = t`${node} could not stop ${listed(stuck)}, and is not fenced because no other node could take over`;
+      const remedy = t`The recovery can interrupt the service. Fix the error that the resource agent reports, or stop the resource manually. Then run: nyxctl cleanup ${resource} --node ${node}`;
+      const nextStep = nextStepOf(remedy, { type: 'cleanup', resource, node });
+      return { ...warning('NYX_CLUSTER_STOP_BLOCKED', message, remedy), problem: { nextStep } };
+    });
 }
 
 /**

@@ -124,7 +124,7 @@ describe('one of two nodes that boots alone', () => {
       code: 'NYX_CLUSTER_WAITING_FOR_PEERS',
       message: expect.stringContaining(`${blockedBy}`),
       remedy: expect.stringContaining(
-        `Start node-1. If you have verified that node-1 is powered off, run: nyxctl recover. ${risk}`,
+        `Start or reconnect node-1. If you have verified that node-1 is powered off, run: nyxctl recover. ${risk}`,
       ),
     });
     expect(blockedBy).toContain('node-1 may have run the cluster alone');

@@ -136,7 +136,7 @@ constraints: [{ colocate: address, with: disk }, { colocate: web, with: address 
   it('shows its next attempt on every node', () => {
     const { scene } = failing(/start web/);
     for (const core of [scene.core('node-1'), scene.core('node-2')]) {
-      expect(core.status().verdict.problems[0]?.countdown?.label).toBe('Time until the next attempt');
+      expect(core.status().verdict.problems[0]?.countdown?.label).toMatch(/^Time until the next attempt on node-\d$/);
       expect(core.status().verdict.problems[0]?.nextStep?.text).toContain('nyxctl maintenance on');
       expect(core.status().resources.map(({ state }) => state)).toEqual(['started', 'started', 'stopped']);
       const model = core.schedulerModel();

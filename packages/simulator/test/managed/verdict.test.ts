@@ -82,6 +82,12 @@ const SITUATIONS: readonly (readonly [string, SceneOptions, readonly Act[], stri
   ],
   ['no quorum', spreadOut(), [kill('node-2', 'node-3')], 'critical unknown: unknown unknown unknown'],
   ['cluster maintenance', ON_DISK, [maintain([], [])], 'warning maintenance: maintenance'],
+  [
+    'maintenance during an outage',
+    failingStart('node-1', 'node-2'),
+    [maintain([], [])],
+    'warning maintenance: maintenance',
+  ],
   ['peer in maintenance', ON_DISK, [maintain(['node-2'], [])], 'warning maintenance: no-redundancy'],
   ['disk in maintenance', ON_DISK, [maintain([], ['data'])], 'warning maintenance: no-redundancy'],
   [

@@ -54,7 +54,8 @@ export function reviewRetries(view: TrialView & Moment): RetryReview {
   const waived = chooseAttempts(view, stranded).flatMap(({ service, instances }) => {
     const { id, attempts, missing } = service;
     const resources = [...new Set([...missing, ...instances.map(({ resource }) => resource)].map(withoutNumber))];
-    const base = { service: id, resources, sinceMs: clusterMs };
+    const nodes = [...new Set(instances.map(({ node }) => node))];
+    const base = { service: id, resources, nodes, sinceMs: clusterMs };
     if (known.get(id)?.phase !== 'waiting') {
       next.set(id, { ...base, attempts, phase: 'waiting', durationMs: delayMs(view, service) });
       return [];
@@ -73,9 +74,9 @@ export function reviewRetries(view: TrialView & Moment): RetryReview {
 
 /** Returns the progress if no attempt is scheduled or made now: `before` itself if unchanged, `null` if the retries end. */
 function withoutAttempt(view: TrialView & Moment, before: RetryProgress, facts: Facts): RetryProgress | null {
-  const { service, resources, attempts, phase } = before;
+  const { service, resources, nodes, attempts, phase } = before;
   const { missing, isBusy, isBlocked, members } = facts;
-  const base = { service, resources, attempts, sinceMs: view.clusterMs };
+  const base = { service, resources, nodes, attempts, sinceMs: view.clusterMs };
   if (phase === 'waiting' && missing.length > 0 && (isBusy || !isOver(before, view.clusterMs))) return before;
   if (attempts === 0) return null;
   // The record of a blocked service stays, because it may be what spares its node.

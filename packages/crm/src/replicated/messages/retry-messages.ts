@@ -7,6 +7,8 @@ export const RetryProgress = ReadonlyFields({
   service: Name,
   /** The primitives that its attempts may start or promote. */
   resources: ReadonlyList(Name),
+  /** While `waiting`, where the next attempt is planned. The DC chooses again when it is due. */
+  nodes: ReadonlyList(Name),
   attempts: Count,
   /** `waiting` for the next attempt, `trying`, or `watching` whether another attempt becomes necessary. */
   phase: OneOf('waiting', 'trying', 'watching'),

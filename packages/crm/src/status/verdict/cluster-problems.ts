@@ -1,5 +1,6 @@
 /** The problems of the membership, the nodes and the links, and those that the warnings describe. */
 
+import { isPromotable, replicatedDisks } from '@nyx/config';
 import type { FencingStatus, NodeStatus } from '@nyx/contract';
 import { draftOf, nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
 import { type NyxErrorCode, t } from '@nyx/foundation';
@@ -17,6 +18,7 @@ const WARNING_PROBLEMS: Readonly<Record<string, Partial<ProblemDraft>>> = {
   NYX_CLUSTER_STOP_BLOCKED: { kind: 'resource', severity: 'critical' },
   NYX_CLUSTER_DATA_PARTED: { kind: 'data', severity: 'critical' },
   NYX_CLUSTER_DATA_DISK_LOST: { kind: 'data' },
+  NYX_CLUSTER_DIVERGED: { needsChange: true },
   NYX_CLUSTER_UNFENCED: { kind: 'unfenced' },
   NYX_CLUSTER_NO_FENCE_DEVICE: { kind: 'device' },
   NYX_CLUSTER_FENCING_FAILS: { kind: 'device' },
@@ -54,6 +56,13 @@ export function clusterProblems(facts: HealthFacts): readonly ProblemDraft[] {
 const warningProblems = ({ warnings }: HealthFacts): readonly ProblemDraft[] =>
   warnings.map((each) => ({ ...draftOf(each), ...WARNING_PROBLEMS[each.code], ...each.problem }));
 
+/** Whether a recovery can give up an absent node's writes. Without a witness, DRBD needs `--use-local-data` for that. */
+function mayPromoteStaleData({ configuration, status }: HealthFacts): boolean {
+  if (!configuration) return false;
+  const guarded = new Set<string>(status.witness ? [] : replicatedDisks(configuration).map(({ resource }) => resource));
+  return configuration.resources.some(({ id }) => isPromotable(configuration, id) && !guarded.has(id));
+}
+
 function membershipProblems(facts: HealthFacts, warned: readonly ProblemDraft[]): readonly ProblemDraft[] {
   const { manager, quorum, seenBy, nodes, configuration } = facts.status;
   const wait = warned.find(({ kind }) => kind === 'quorum');
@@ -68,7 +77,7 @@ function membershipProblems(facts: HealthFacts, warned: readonly ProblemDraft[])
     const remedy = wait?.nextStep?.text ?? t`Start or reconnect the missing nodes.`;
     // A node that cannot use any link must not conclude that the others are down.
     const isCutOff = nodes.some(({ links }) => links.length > 0 && links.every(({ localProblem }) => localProblem));
-    const canRecover = wait && configuration.version > 0 && !facts.hasPeerWon;
+    const canRecover = wait && configuration.version > 0 && !facts.hasPeerWon && !mayPromoteStaleData(facts);
     return [
       {
         kind: 'quorum',

@@ -43,9 +43,25 @@ export function headlineOf(
           ...stopSentences(facts, services),
         ];
   return (
-    joinSentences([...main, ...sentencesFor('starting', added), ...maintenance, ...ending]) ||
+    joinSentences([...main, ...sentencesFor('starting', added), ...maintenance, ...ending, ...lastSeenDown(facts)]) ||
     t`No resources are configured.`
   );
+}
+
+/** Maintenance mode stops the monitors, but must not hide that a service was down by then. */
+function lastSeenDown({ status, services, assessments, isAnswering }: HealthFacts): readonly string[] {
+  const missing = new Set(
+    status.resources.flatMap(({ id, state, node }) => (state === 'maintenance' && node === null ? id : [])),
+  );
+  const down = services.filter(({ id, resources }) => {
+    const { health, stopped } = assessments.get(id) ?? {};
+    return (
+      health?.is === 'maintenance' &&
+      !isAnswering(id) &&
+      resources.some((each) => missing.has(each) && !stopped?.has(each))
+    );
+  });
+  return status.settled && down.length > 0 ? [t`Nyx last saw ${listed(down.map(({ id }) => id))} down.`] : [];
 }
 
 function outageSentences({ assessments }: HealthFacts, services: readonly ServiceStatus[]): readonly string[] {

@@ -2,12 +2,15 @@
 
 import {
   allowsRetry,
+  type ClusterConfiguration,
+  devicesFor,
   floatingAddresses,
   placedPrimitives,
   primitiveOf,
   type ServiceDefinition,
   serviceLayout,
   topLevelOf,
+  withoutNumber,
 } from '@nyx/config';
 import type { Countdown, FailureStatus, Override, StatusView } from '@nyx/contract';
 import type { DetailedWarning, ProblemDraft } from '@nyx/contract/problems';
@@ -19,9 +22,11 @@ import { seqAt } from '../../replicated/reporting/journal.ts';
 import { type LinkOutage, linkOutages } from '../../replicated/reporting/link-outages.ts';
 import { may } from '../../replicated/rules/authority.ts';
 import { powerOnDevice } from '../../replicated/rules/power-on.ts';
+import { canResetItself } from '../../replicated/rules/self-reset.ts';
 import { findNode } from '../../replicated/state/cluster-state.ts';
 import { listFailures } from '../../replicated/state/failures.ts';
 import type { StoredAcknowledgment } from '../../replicated/state/incidents.ts';
+import { probeResultOf } from '../../replicated/state/probe-results.ts';
 import { clusterModel } from '../../scheduling/cluster-model.ts';
 import { attemptFor, countdownFor } from '../countdowns.ts';
 import { recoveryAdviceIn } from '../stranded-volumes.ts';
@@ -35,6 +40,7 @@ export interface HealthFacts {
   readonly status: Omit<StatusView, 'verdict' | 'services'>;
   /** False if the node has only the last state that it knew. */
   readonly isCurrent: boolean;
+  readonly configuration: ClusterConfiguration | null;
   readonly services: readonly ServiceDefinition[];
   /** By top-level resource. */
   readonly assessments: ReadonlyMap<string, ResourceAssessment>;
@@ -53,7 +59,16 @@ export interface HealthFacts {
   /** More exact than the status, which lists a node without a manager as joining, and a lost one as being fenced. */
   readonly conditionOf: (node: string) => NodeCondition | undefined;
   readonly canPowerOn: (node: string) => boolean;
+  readonly canFence: (node: string) => boolean;
+  readonly hasDiskError: (node: string) => boolean;
+  readonly isPermitted: (intent: 'commit' | 'fence') => boolean;
+  /** Whether this node continues alone because of `nyxctl recover`. */
+  readonly isRecovered: boolean;
   readonly hasPeerWon: boolean;
+  /** Returns the nodes on which a primitive has a failure, which a cleanup would clear. */
+  readonly failedOn: (resource: string) => readonly string[];
+  /** Whether the service answers its client probe. */
+  readonly isAnswering: (service: string) => boolean;
   readonly probeProblems: readonly ProblemDraft[];
   readonly countdownFor: (node: string) => Countdown | null;
   /** Takes a primitive or a top-level resource. */
@@ -81,6 +96,18 @@ function untilProbed(assessment: ResourceAssessment): ResourceAssessment {
   return awaitsProbe ? { ...assessment, health: { is: 'maintenance', lastSeenOn: nodes } } : assessment;
 }
 
+function permissionsOf({ state, configuration, partitionRole, isCurrent }: StatusInput, status: HealthFacts['status']) {
+  const view = configuration && isCurrent && !status.observing ? { state, configuration, partitionRole } : null;
+  return {
+    isPermitted: (intent: 'commit' | 'fence') => view !== null && may(view, intent),
+    canPowerOn: (node: string) => view !== null && may(view, 'commit') && !('code' in powerOnDevice(view, node)),
+    canFence: (node: string) =>
+      view?.configuration.fencing.enabled === true &&
+      (devicesFor(view.configuration, node).length > 0 || canResetItself(state, configuration, node)),
+    hasDiskError: (node: string) => Boolean(findNode(state, node)?.diskError),
+  };
+}
+
 export function collectHealthFacts(input: StatusInput, status: HealthFacts['status']): HealthFacts {
   const { state, configuration, epochMs, clusterMs, isCurrent, partitionRole, inGracePeriod = [] } = input;
   const layout = configuration && serviceLayout(configuration);
@@ -97,9 +124,12 @@ export function collectHealthFacts(input: StatusInput, status: HealthFacts['stat
   const warnings = warningsOf(input, status.resources);
   // The English message identifies the cause of a warning.
   const english = warnings.length === 0 ? [] : inEnglish(() => warningsOf(input, status.resources));
+  const failures = isCurrent ? listFailures(state) : [];
+  const byResource = Map.groupBy(failures, ({ resource }) => withoutNumber(resource));
   return {
     status,
     isCurrent,
+    configuration,
     services: layout?.services ?? [],
     assessments: new Map([...assessments].map(([id, each]) => [id, reported(each)])),
     probingAfter,
@@ -111,7 +141,7 @@ export function collectHealthFacts(input: StatusInput, status: HealthFacts['stat
       ...each,
       problem: { identity: [each.code, english[index]?.message], ...each.problem },
     })),
-    failures: isCurrent ? listFailures(state) : [],
+    failures,
     links: view ? linkOutages(view) : [],
     unresponsive: input.unresponsive,
     acknowledgments: isCurrent ? state.acknowledgments : [],
@@ -119,9 +149,11 @@ export function collectHealthFacts(input: StatusInput, status: HealthFacts['stat
       ...new Set(resources.flatMap((each) => layout?.usersOf.get(tops.get(each) ?? each) ?? [])),
     ],
     conditionOf: (node) => findNode(state, node)?.condition,
-    canPowerOn: (node) =>
-      view !== null && !status.observing && may(view, 'commit') && !('code' in powerOnDevice(view, node)),
+    ...permissionsOf(input, status),
+    isRecovered: Boolean(input.isRecovered),
+    failedOn: (id) => [...new Set(byResource.get(id)?.map(({ node }) => node))].sort(),
     hasPeerWon: hasPeerWon(input),
+    isAnswering: (service) => probeResultOf(state, service) === 'answered',
     probeProblems: view ? probeProblems(view, assessments) : [],
     countdownFor: (node) => countdownFor(input, node),
     attemptFor: (id) => attemptFor(input, layout?.members.get(id)?.at(-1)?.primitive.id ?? id),

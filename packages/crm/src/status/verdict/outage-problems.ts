@@ -2,7 +2,7 @@
 
 import type { HealthState, NextStep } from '@nyx/contract';
 import { nextStepOf, type ProblemDraft, worstState } from '@nyx/contract/problems';
-import { joinSentences, listed, type NyxErrorCode, t, withPeriod } from '@nyx/foundation';
+import { joinSentences, listed, listedInFull, type NyxErrorCode, t, withPeriod } from '@nyx/foundation';
 import { hasFailedToStart, type ResourceAssessment } from '../../health/services.ts';
 import { renderPhrase } from '../../reporting/phrases.ts';
 import {
@@ -18,8 +18,15 @@ import { type StatedCondition, stateSentence } from './wording.ts';
 export const explainStep = (resource: string): NextStep =>
   nextStepOf(t`To see the details, run: nyxctl why ${resource}`, { type: 'explain', resource });
 
-export const cleanupStep = (resource: string): NextStep =>
-  nextStepOf(t`Fix the cause, then run: nyxctl cleanup ${resource}`, { type: 'cleanup', resource });
+/** A cleanup clears the failures on all nodes, so the step names each node that needs a repair. */
+export function cleanupStep({ failedOn }: HealthFacts, resource: string): NextStep {
+  const nodes = failedOn(resource);
+  const text =
+    nodes.length > 1
+      ? t`Fix the cause on ${listedInFull(nodes)}, then run: nyxctl cleanup ${resource}`
+      : t`Fix the cause, then run: nyxctl cleanup ${resource}`;
+  return nextStepOf(text, { type: 'cleanup', resource });
+}
 
 /** Classifies a resource that should be running and is not known to be. Returns `null` for any other. */
 export function outageCondition({ health, isPlanned }: ResourceAssessment): StatedCondition | null {
@@ -131,7 +138,8 @@ function awaitedNode(cause: OutageCause): string | null {
 }
 
 /** The advice for the top-level resource `top`, which is down because `resource` has failed. */
-function repairStep({ attemptFor, allowsRetry }: HealthFacts, top: string, resource: string): NextStep {
+function repairStep(facts: HealthFacts, top: string, resource: string): NextStep {
+  const { attemptFor, allowsRetry } = facts;
   const outlook = attemptFor(top) ? [t`Nyx keeps trying to start the service, but moves nothing that runs.`] : [];
   const setting = allowsRetry(resource)
     ? []
@@ -139,7 +147,7 @@ function repairStep({ attemptFor, allowsRetry }: HealthFacts, top: string, resou
         t`Retries are off for ${resource}. Check its data first: the start of an outdated or damaged copy can lose data.`,
       ];
   const caution = t`Before you work on the data, run \`nyxctl maintenance on\`. Afterward, \`nyxctl maintenance off\` also clears all failures.`;
-  const { text, action } = cleanupStep(resource);
+  const { text, action } = cleanupStep(facts, resource);
   return { text: joinSentences([...outlook, ...setting, caution, text]), action };
 }
 
@@ -156,10 +164,13 @@ function outageStep(facts: HealthFacts, resource: string, cause: OutageCause | n
   if (cause?.type === 'unanswered' && cause.isUnmonitored)
     return nextStepOf(t`Repair the service by hand, or end maintenance mode.`);
   if (cause?.type === 'unanswered' && status.settled)
-    return nextStepOf(t`Check the service and its probe address. To restart it, run: nyxctl restart ${resource}`, {
-      type: 'restart',
-      resource,
-    });
+    return nextStepOf(
+      t`Check the service and its probe address. A restart interrupts any client that it still serves. To restart it, run: nyxctl restart ${resource}`,
+      {
+        type: 'restart',
+        resource,
+      },
+    );
   if (cause?.type === 'restarting')
     return nextStepOf(t`If it does not finish, check on ${cause.node}: systemctl list-jobs`);
   if (cause?.type === 'failed' && (status.settled || attemptFor(resource)))
@@ -170,7 +181,7 @@ function outageStep(facts: HealthFacts, resource: string, cause: OutageCause | n
   const left = cause === null && status.nodes.find(({ state, pending }) => state === 'left' && pending !== null)?.name;
   return left
     ? nextStepOf(
-        t`Start Nyx on ${left}, or power it off. If it is off and no fence device reports that, run: nyxctl recover`,
+        t`Start Nyx on ${left}, or power it off. A false confirmation can destroy data. If it is off and no fence device reports that, run: nyxctl recover`,
         { type: 'recover', node: left },
       )
     : explainStep(resource);
@@ -271,5 +282,5 @@ const inviteStep = (): NextStep => nextStepOf(t`To add a node, run: nyxctl invit
 function gapStep({ cause, resources: [resource = ''] }: RecordedGap): NextStep {
   if (cause === 'no-other-node') return inviteStep();
   if (cause !== 'pinned') return explainStep(resource);
-  return nextStepOf(t`Allow another node in the location constraints, or acknowledge this warning.`);
+  return nextStepOf(t`To allow another node in the location constraints, run: nyxctl config edit`);
 }

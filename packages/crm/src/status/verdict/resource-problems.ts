@@ -3,7 +3,7 @@
 import { SCORE_INFINITY, withoutNumber } from '@nyx/config';
 import { BY_CONFIGURATION, type Override, type ResourceStatus } from '@nyx/contract';
 import { nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
-import { listed, t } from '@nyx/foundation';
+import { joinSentences, listed, t } from '@nyx/foundation';
 import { describeOutageCause } from '../../reporting/service-events.ts';
 import { redundancyAdvice } from '../replica-status.ts';
 import type { HealthFacts } from './health-facts.ts';
@@ -55,10 +55,14 @@ const OVERRIDE_PROBLEMS: Record<Override['kind'], (facts: HealthFacts, override:
       state: 'maintenance',
       summary: target === null ? t`The cluster is in maintenance mode.` : stateSentence('maintenance', [target]),
       causes: [describeRequest(override), t`Monitoring and failover are paused.`],
-      nextStep:
-        by === BY_CONFIGURATION
-          ? editStep('maintenance')
-          : nextStepOf(t`To end maintenance mode, run: ${command}`, action),
+      ...(by === BY_CONFIGURATION
+        ? editAdvice('maintenance', resumptionCaution())
+        : {
+            nextStep: nextStepOf(
+              joinSentences([resumptionCaution(), t`To end maintenance mode, run: ${command}`]),
+              action,
+            ),
+          }),
       services: servicesWith(affected),
       nodes: node === null ? [] : [node],
     };
@@ -79,7 +83,13 @@ const OVERRIDE_PROBLEMS: Record<Override['kind'], (facts: HealthFacts, override:
   },
 };
 
-const editStep = (setting: string) => nextStepOf(t`To remove the setting ${setting}, run: nyxctl config edit`);
+const editAdvice = (setting: string, caution?: string): Pick<ProblemDraft, 'nextStep' | 'needsChange'> => ({
+  nextStep: nextStepOf(joinSentences([caution, t`To remove the setting ${setting}, run: nyxctl config edit`])),
+  needsChange: true,
+});
+
+const resumptionCaution = (): string =>
+  t`When Nyx resumes control, pending changes and recoveries can interrupt a service.`;
 
 /** A spare is no problem. A target role is one if it stops other resources too, or leaves no service running. */
 function configuredStopProblems({ assessments, services, servicesWith }: HealthFacts): readonly ProblemDraft[] {
@@ -100,7 +110,7 @@ function configuredStopProblems({ assessments, services, servicesWith }: HealthF
       state: names.some(isStopped) ? 'stopped' : 'degraded',
       summary: stateSentence('stopped', names),
       causes: [t`The configuration sets target-role: Stopped for ${listed(origins)}.`],
-      nextStep: editStep('target-role'),
+      ...editAdvice('target-role'),
       services: servicesWith(names),
     },
   ];
@@ -114,7 +124,7 @@ const unmanagedProblems = ({ assessments, servicesWith }: HealthFacts): readonly
       identity: unmanaged,
       state: 'no-redundancy',
       summary: t`Nyx does not manage or recover ${listed(unmanaged)}.`,
-      nextStep: editStep('is-managed'),
+      ...editAdvice('is-managed', resumptionCaution()),
       services: servicesWith(unmanaged),
     }));
 
@@ -139,7 +149,9 @@ function memberProblems(facts: HealthFacts, resource: ResourceStatus): readonly 
   } as const;
   if (isStopped) {
     if (state === 'started') return [{ ...about, summary: stateSentence('stopping', [id]) }];
-    return [{ ...about, severity: 'critical', summary: t`${id} could not be stopped.`, nextStep: cleanupStep(id) }];
+    return [
+      { ...about, severity: 'critical', summary: t`${id} could not be stopped.`, nextStep: cleanupStep(facts, id) },
+    ];
   }
   if (state === 'starting') return [{ ...about, summary: stateSentence('starting', [id]), nextStep: null }];
   if (state === 'unknown') return [{ ...about, summary: stateSentence('unknown', [id]) }];
@@ -148,7 +160,8 @@ function memberProblems(facts: HealthFacts, resource: ResourceStatus): readonly 
     : [{ ...about, summary: t`${id} is not running.`, ...facts.attemptFor(id) }];
 }
 
-function failureProblems({ status, failures, assessments, servicesWith }: HealthFacts): readonly ProblemDraft[] {
+function failureProblems(facts: HealthFacts): readonly ProblemDraft[] {
+  const { status, failures, assessments, servicesWith } = facts;
   const inOutages = new Set(
     [...assessments.values()].map(({ health, fault }) => {
       const cause = health.is === 'down' ? health.cause : fault?.cause;
@@ -173,7 +186,7 @@ function failureProblems({ status, failures, assessments, servicesWith }: Health
               ? t`Result of the monitor: ${failure.reason}.`
               : describeOutageCause({ type: 'failed', ...failure }, 1),
           ],
-          nextStep: cleanupStep(id),
+          nextStep: cleanupStep(facts, id),
           services: servicesWith([id]),
           nodes: [node],
         },

@@ -11,6 +11,7 @@ import type { HealthFacts } from './health-facts.ts';
 import { whileObserving } from './observing-problems.ts';
 import { outageCondition, withGaps, withOutages } from './outage-problems.ts';
 import { resourceProblems } from './resource-problems.ts';
+import { withStepConditions } from './step-conditions.ts';
 
 /** Returns the status of `facts` with its verdict and services. It does not run the scheduler. */
 export function withVerdict(facts: HealthFacts): StatusView {
@@ -44,12 +45,14 @@ function problemsOf(facts: HealthFacts): readonly HealthProblem[] {
     ...[...status.resources, ...status.fencing.devices].map(({ id }) => id),
   ]);
   const acknowledged = new Map(facts.acknowledgments.map((each) => [each.id, each]));
-  return [...whileObserving(facts, drafts), ...progressProblems(facts, drafts)].map((draft) => {
-    const problem = completeProblem(draft, names);
-    const found = problem.acknowledgeable && acknowledged.get(problem.id);
-    if (!found) return problem;
-    return { ...problem, acknowledgment: { by: found.by, reason: found.reason, at: found.at } };
-  });
+  return [...whileObserving(facts, withStepConditions(facts, drafts)), ...progressProblems(facts, drafts)].map(
+    (draft) => {
+      const problem = completeProblem(draft, names);
+      const found = problem.acknowledgeable && acknowledged.get(problem.id);
+      if (!found) return problem;
+      return { ...problem, acknowledgment: { by: found.by, reason: found.reason, at: found.at } };
+    },
+  );
 }
 
 /** Reports work in progress, unless a more specific problem accounts for it. */

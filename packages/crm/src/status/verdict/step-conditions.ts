@@ -1,0 +1,100 @@
+/** Adapts each next step to the rest of the cluster: whether it would be accepted now, and what it can interrupt. */
+
+import { type ClusterConfiguration, placedPrimitives, SCORE_INFINITY } from '@nyx/config';
+import { nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
+import { joinSentences, listed, memoized, type NyxErrorCode, t, withPeriod } from '@nyx/foundation';
+import type { HealthFacts } from './health-facts.ts';
+
+/** Showing details solves nothing, so such a step also names a problem of these kinds, which has a real step. */
+const LIMITS_PLACEMENT: readonly ProblemDraft['kind'][] = ['node', 'standby', 'maintenance', 'resource'];
+
+export const withStepConditions = (facts: HealthFacts, problems: readonly ProblemDraft[]): readonly ProblemDraft[] => {
+  const blockerOf = blockersIn(facts, problems);
+  const caution = returnCaution(facts);
+  const suspect = problems.find(
+    ({ kind, nextStep }) => LIMITS_PLACEMENT.includes(kind) && nextStep && nextStep.action?.type !== 'explain',
+  );
+  return problems.map((problem) => {
+    const { nextStep } = problem;
+    if (!nextStep) return problem;
+    if (nextStep.action?.type === 'explain' && suspect) {
+      const hint = t`The cause may be another problem: ${withPeriod(suspect.summary)}`;
+      return { ...problem, nextStep: { ...nextStep, text: joinSentences([hint, nextStep.text]) } };
+    }
+    const text = joinSentences([restoresNode(problem) ? caution : null, nextStep.text]);
+    const blocker = blockerOf(problem);
+    if (blocker) {
+      const first = t`First solve this problem: ${withPeriod(blocker.summary)}`;
+      return { ...problem, nextStep: nextStepOf(joinSentences([first, text])) };
+    }
+    const fencing = hasCode(problem, 'NYX_CLUSTER_NODE_UNFIT') ? fencingStep(facts, problem, problems) : null;
+    return { ...problem, nextStep: nextStepOf(joinSentences([text, fencing?.text]), (fencing ?? nextStep).action) };
+  });
+};
+
+const hasCode = (problem: ProblemDraft, code: NyxErrorCode): boolean => problem.code === code;
+
+/** Returns a function that gives the problem because of which a step would be refused, or unsafe. */
+function blockersIn(facts: HealthFacts, problems: readonly ProblemDraft[]) {
+  const { isPermitted, hasDiskError, conditionOf } = facts;
+  const unwritable = problems.find((each) => hasCode(each, 'NYX_CLUSTER_NODE_UNFIT') && each.nodes?.some(hasDiskError));
+  const unrecorded = problems.find((each) => hasCode(each, 'NYX_CLUSTER_WITNESS_NOT_RECORDED'));
+  const absence = isPermitted('commit')
+    ? undefined
+    : problems.find(
+        ({ kind, nodes }) =>
+          kind === 'quorum' ||
+          kind === 'fencing' ||
+          (kind === 'node' && nodes?.some((name) => conditionOf(name) === 'lost')),
+      );
+  return ({ kind, code, nextStep, needsChange }: ProblemDraft): ProblemDraft | undefined => {
+    // The absent node could win at the witness with outdated data.
+    if (kind === 'node' && code === undefined) return facts.isRecovered ? unrecorded : undefined;
+    const { type, node, resource } = nextStep?.action ?? {};
+    // The end of cluster-wide maintenance mode fences a lost node first.
+    if (type === 'end-maintenance' && !node && !resource && absence?.kind === 'node' && isPermitted('fence'))
+      return unwritable;
+    if (needsChange || type === 'start' || type === 'unstandby' || type === 'end-maintenance')
+      return absence ?? unwritable;
+    return type === 'cleanup' || type === 'restart' ? absence : undefined;
+  };
+}
+
+/** Whether the step lets a node run services again. */
+const restoresNode = ({ kind }: ProblemDraft): boolean => ['node', 'standby', 'failure', 'data'].includes(kind);
+
+function returnCaution({ status, assessments, configuration }: HealthFacts): string | null {
+  if (!configuration || ![...assessments.values()].some(({ health }) => health.is === 'up')) return null;
+  const lost = status.nodes.flatMap(({ name, state }) => (state === 'lost' ? name : []));
+  if (!configuration.fencing.enabled && lost.length > 0)
+    return t`If a service also runs on ${listed(lost)}, the reconnection interrupts it.`;
+  return mayMoveBack(configuration) ? t`This step can move a service back, which interrupts it.` : null;
+}
+
+/** The status runs no scheduler, so it only compares the location scores of each resource with the lowest stickiness. */
+const mayMoveBack = memoized((configuration: ClusterConfiguration): boolean => {
+  const stickiness = placedPrimitives(configuration)
+    .filter(({ clone }) => !clone)
+    .reduce((lowest, { meta }) => Math.min(lowest, meta.stickiness), Number.POSITIVE_INFINITY);
+  const preferences = configuration.constraints.flatMap((each) =>
+    each.kind === 'location' && each.score > -SCORE_INFINITY ? each : [],
+  );
+  const totals = [...Map.groupBy(preferences, ({ resource }) => resource).values()].map((own) =>
+    own.reduce((sum, { score, scoreAttribute }) => sum + (scoreAttribute ? SCORE_INFINITY : Math.abs(score)), 0),
+  );
+  return stickiness <= 0 || totals.some((total) => total >= stickiness);
+});
+
+/** An unfit node refuses standby, so only fencing frees it for a repair. Returns `null` unless all that it runs is taken over. */
+function fencingStep(facts: HealthFacts, unfit: ProblemDraft, problems: readonly ProblemDraft[]) {
+  const { status, assessments, takeovers, canFence, servicesWith } = facts;
+  const [node = ''] = unfit.nodes ?? [];
+  const isSteady = problems.every(({ kind, state = 'degraded' }) => state === 'degraded' && kind !== 'device');
+  const held = [...assessments].flatMap(([id, { nodes }]) => (nodes.length === 1 && nodes[0] === node ? id : []));
+  const isCovered = held.length > 0 && held.every((id) => takeovers.successors.has(id));
+  if (!status.settled || !isSteady || !isCovered || !canFence(node)) return null;
+  return nextStepOf(
+    t`If ${node} cannot be repaired while it runs, fence it, which interrupts ${listed(servicesWith(held))} until another node has taken over: nyxctl node fence ${node} --confirm=${node}`,
+    { type: 'fence', node },
+  );
+}
