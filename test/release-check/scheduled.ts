@@ -49,6 +49,7 @@ const SIMULATION_MINUTES: Readonly<Record<string, number>> = {
   'every-fault-at-every-message-of-two-nodes': 4,
   clusters: 3,
   'matrix-of-interruptions': 5,
+  advice: 2,
   'generated-shapes': 2,
 };
 

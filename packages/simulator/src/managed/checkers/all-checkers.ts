@@ -25,6 +25,7 @@ import { AlertsAreTrue } from './true-alerts.ts';
 import { ReportedStatusIsTrue } from './true-status.ts';
 import { verdictCheckers } from './true-verdict.ts';
 import { NoNeedlessReset, OneNodeContinues, PromisesAreKept, ReadyMeansWinnable } from './witness.ts';
+import { OfferedStepsAreSafe } from './working-advice.ts';
 
 export const managedCheckers = (cluster: ManagedCluster): readonly ManagedChecker[] => [
   new AcknowledgedChangesStay(cluster),
@@ -49,6 +50,7 @@ export const managedCheckers = (cluster: ManagedCluster): readonly ManagedChecke
   new TheJournalOnlyGrows(cluster),
   new AcknowledgedChangesAreOnDisk(cluster),
   new ReportedStatusIsTrue(cluster),
+  new OfferedStepsAreSafe(),
   ...verdictCheckers(cluster),
 ];
 

@@ -4,10 +4,10 @@ import type { ClusterCommand } from '@nyx/crm/core';
 import type { SeededRandom } from '../../world/seeded-random.ts';
 import { DATA, type DocumentTerms, documentOf, nameOfNode, SERVICE } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
-import type { ManagedHost } from '../world/managed-host.ts';
 import { drawSetting, fencesOnFailure, RARE_SETTINGS, type RareSetting } from '../world/rare-settings.ts';
 import { type Shape, withNewConstraints } from '../world/shapes.ts';
 import { drawVotes } from './changing-votes.ts';
+import { commandOf, tasksOf } from './step-reading.ts';
 import { otherWitness } from './witness-faults.ts';
 
 const WIDE_AREA_WATCHDOG_MS = 30_000;
@@ -154,46 +154,34 @@ export class Operators {
     }
   }
 
-  /** Ends all maintenance modes, starts the resources that operators have stopped, and removes temporary settings. */
+  /**
+   * Removes temporary settings, and follows the steps of the status that undo a command or end a blocked stop. The cluster
+   * must recover from everything else without an operator.
+   */
   release(): void {
-    const { hosts, queue } = this.#cluster;
-    const host = hosts.find(({ answers }) => answers);
-    const { overrides = [], document = '', attributes = {} } = host?.manager?.core.state.committed ?? {};
-    const terms = this.termsOf(document);
-    const hasTemporary = terms?.settings?.some(({ isTemporary }) => isTemporary) ?? false;
-    if (!host || queue.nowMs < this.#releasedMs + RELEASE_INTERVAL_MS) return;
-    // A stop that has failed on every node blocks its resource until an operator cleans it up.
-    if (this.#isStopBlocked(host)) {
-      this.#releasedMs = queue.nowMs;
-      this.#cluster.ask(host, { type: 'cleanup', resource: null, node: null });
+    const cluster = this.#cluster;
+    const host = cluster.hosts.find(({ answers }) => answers);
+    const core = host?.manager?.core;
+    if (!host || !core || cluster.queue.nowMs < this.#releasedMs + RELEASE_INTERVAL_MS) return;
+    this.#releasedMs = cluster.queue.nowMs;
+    const terms = this.termsOf(core.state.committed.document);
+    const { settled, verdict } = core.status();
+    // Whether a shape can run is known only if every node is available. A replica in standby does not resynchronize.
+    const undoing = ['start', 'end-maintenance', ...(terms?.shape || terms?.volume ? ['unstandby'] : [])];
+    const isAtRest = settled && cluster.hosts.every(({ answers }) => answers);
+    for (const { code, nextStep } of verdict.problems) {
+      const action = nextStep?.action;
+      const isDue = action && (undoing.includes(action.type) || (isAtRest && code === 'NYX_CLUSTER_STOP_BLOCKED'));
+      const command = isDue && commandOf(cluster, host, action);
+      if (command) cluster.ask(host, command);
     }
-    // Whether a shape can run is known only for a cluster in which every node is available.
-    // A replica in standby may have the only current data, and does not resynchronize.
-    if ((terms?.shape || terms?.volume) && Object.values(attributes).some(({ standby }) => standby)) {
-      this.#releasedMs = queue.nowMs;
-      this.#cluster.ask(host, { type: 'unstandby', nodes: 'all' });
-    }
-    // Nor does an unmanaged replica that is down.
-    if (terms?.volume && (terms.unmanaged === 'all' || terms.unmanaged.length > 0)) {
-      this.#releasedMs = queue.nowMs;
-      this.#cluster.ask(host, this.#configure({ ...terms, unmanaged: [], stickiness: this.#latest.stickiness + 1 }));
-    }
-    if (overrides.length === 0 && !hasTemporary) return;
-    this.#releasedMs = queue.nowMs;
-    if (terms?.settings && hasTemporary) {
+    // An unmanaged replica that is down does not resynchronize.
+    if (terms?.volume && verdict.problems.flatMap(tasksOf).some(({ task }) => task === 'manage'))
+      cluster.ask(host, this.#configure({ ...terms, unmanaged: [], stickiness: this.#latest.stickiness + 1 }));
+    if (terms?.settings?.some(({ isTemporary }) => isTemporary)) {
       const settings = terms.settings.filter(({ isTemporary }) => !isTemporary);
-      this.#cluster.ask(host, this.#configure({ ...terms, settings, stickiness: this.#latest.stickiness + 1 }));
+      cluster.ask(host, this.#configure({ ...terms, settings, stickiness: this.#latest.stickiness + 1 }));
     }
-    if (overrides.length === 0) return;
-    this.#cluster.ask(host, { type: 'maintenance', begins: false, nodes: [], resources: [] });
-    for (const { kind, resource } of overrides) {
-      if (kind === 'stop' && resource !== null) this.#cluster.ask(host, { type: 'start', resource });
-    }
-  }
-
-  #isStopBlocked({ manager }: ManagedHost): boolean {
-    if (!manager?.core.state.settled || this.#cluster.hosts.some(({ answers }) => !answers)) return false;
-    return manager.core.status().verdict.problems.some(({ code }) => code === 'NYX_CLUSTER_STOP_BLOCKED');
   }
 
   #changed(random: SeededRandom): DocumentTerms {

@@ -13,7 +13,6 @@ import { ReplacedHostsStayPassive } from '../checkers/replaced-hosts.ts';
 import { RecipientsGetTheirEvents } from '../checkers/selected-alerts.ts';
 import { TicketsAreEnforced } from '../checkers/tickets.ts';
 import { SCENARIO_VERDICT_CHECKS, verdictCheckers } from '../checkers/true-verdict.ts';
-import { OfferedStepsAreSafe } from '../checkers/working-advice.ts';
 import { keepDamagingReporting } from '../world/corruption.ts';
 import { drawDifferingSettings, shareStateDisks } from '../world/differing-settings.ts';
 import { DATA, type DocumentTerms, documentOf, SERVICE_MEMBERS } from '../world/documents.ts';
@@ -99,12 +98,11 @@ const appliesTo = (scenario: ManagedScenario, checker: ManagedChecker): boolean 
 /** Returns the checkers that apply only to some scenarios. */
 const checkersOf = (
   cluster: ManagedCluster,
-  { terms: { tickets, onFail, alertEvents, witness }, hasProcedures, hasAcknowledgments, testsAdvice }: ManagedScenario,
+  { terms: { tickets, onFail, alertEvents, witness }, hasProcedures, hasAcknowledgments }: ManagedScenario,
   { volume }: RandomBehavior,
 ): readonly ManagedChecker[] => [
   ...(witness === undefined ? [] : witnessCheckers(cluster)),
   ...(volume ? [volume] : []),
-  ...(testsAdvice ? [new OfferedStepsAreSafe()] : []),
   ...(hasProcedures ? [new ProceduresNeverFence(cluster)] : []),
   ...(hasAcknowledgments ? verdictCheckers(cluster, SCENARIO_VERDICT_CHECKS) : []),
   ...(alertEvents ? [new RecipientsGetTheirEvents(cluster, alertEvents)] : []),
