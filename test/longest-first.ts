@@ -26,6 +26,7 @@ const LONGEST = [
   'namespaces/replacing',
   'namespaces/console-reference',
   'namespaces/console-tasks',
+  'namespaces/pending-settings',
   'namespaces/doctor',
   'namespaces/witness-guide',
   'namespaces/vm-cluster',

@@ -101,11 +101,13 @@ describe.skipIf(!canMakeNodes)('a cluster that is reconfigured while it runs', (
       nodes.some(({ links }) =>
         links.some(({ peerAddress, state }) => peerAddress.startsWith('10.78.1.') && state === 'up'),
       );
-    const changed = await session.untilStatus('the new link up', DEADLINE_MS, hasLink);
-    expect(changed.verdict.problems.map(({ code }) => code)).toContain('NYX_CLUSTER_LINKS_DIFFER');
+    await session.untilStatus('the new link up', DEADLINE_MS, hasLink);
+    await session.untilStatus('a warning of the links', DEADLINE_MS, ({ verdict }) =>
+      verdict.problems.some(({ code }) => code === 'NYX_CLUSTER_SETTINGS_PENDING'),
+    );
     await outputOf(session, first, 'nyxctl', 'config', 'apply', '/etc/nyx/nyx.yaml');
     await session.untilStatus('no warning of the links', DEADLINE_MS, ({ verdict }) =>
-      verdict.problems.every(({ code }) => code !== 'NYX_CLUSTER_LINKS_DIFFER'),
+      verdict.problems.every(({ code }) => code !== 'NYX_CLUSTER_SETTINGS_PENDING'),
     );
     await undisturbed();
     const managerOf = async (): Promise<string> =>

@@ -392,6 +392,7 @@ async function startAlone(directory: string): Promise<Ring> {
     operator: {
       'reload-files': done,
       'check-restart': done,
+      'running-settings': done,
       'rotate-key': () => Promise.reject(new Error('not today')),
     },
   });

@@ -15,6 +15,8 @@ export type LocalPart = Pick<
 export interface LocalDifferences {
   /** True if the nodes, their links, the quorum settings or the transport differ. A running ring can reload those. */
   readonly ring: boolean;
+  /** The changed keys among those. */
+  readonly reload: readonly string[];
   /** The changed keys that need a restart, in schema order. */
   readonly restart: readonly string[];
   /**
@@ -26,11 +28,14 @@ export interface LocalDifferences {
 
 export function localDifferences(before: LocalPart, after: LocalPart): LocalDifferences {
   const differs = (one: unknown, other: unknown): boolean => JSON.stringify(one) !== JSON.stringify(other);
+  const reload = [
+    ...(differs(byId(before.nodes).map(ofRing), byId(after.nodes).map(ofRing)) ? ['nodes'] : []),
+    ...(differs(before.quorum, after.quorum) ? ['quorum'] : []),
+    ...(differs(before.multicast, after.multicast) ? ['transport'] : []),
+  ];
   return {
-    ring:
-      differs(byId(before.nodes).map(ofRing), byId(after.nodes).map(ofRing)) ||
-      differs(before.quorum, after.quorum) ||
-      differs(before.multicast, after.multicast),
+    ring: reload.length > 0,
+    reload,
     restart: [
       ...(differs(before.cluster, after.cluster) ? ['cluster'] : []),
       ...(differs(before.keyFile, after.keyFile) ? ['key-file'] : []),

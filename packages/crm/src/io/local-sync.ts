@@ -3,18 +3,21 @@
  * it watches.
  *
  * A file that an operator has edited is not overwritten. The ring is not reloaded if changing the links on all nodes at
- * once would disconnect them.
+ * once would disconnect them. Each setting that the running processes still lack is reported as a problem.
  */
 
 import {
   type ClusterConfiguration,
   floatingAddresses,
+  type LocalPart,
   localDifferences,
   mayFollow,
   replicatedDisks,
 } from '@nyx/config';
+import type { NodeProblem } from '@nyx/contract';
 import { isNyxError, type Log } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
+import { pendingSettings, type RunningSettings } from '../member/pending-settings.ts';
 import type { ClientPort, NetworkEvidencePort, ReplicationPort } from '../ports.ts';
 import type { KeptDocument } from '../replicated/state/document-revisions.ts';
 import type { LocalFile } from './local-file.ts';
@@ -22,7 +25,11 @@ import type { LocalFile } from './local-file.ts';
 export interface LocalSyncOptions {
   readonly self: string;
   readonly file: Pick<LocalFile, 'follow'>;
-  readonly ring: Pick<RingClient, 'status' | 'reloadFiles'>;
+  readonly ring: Pick<RingClient, 'status' | 'reloadFiles' | 'runningSettings'>;
+  readonly configurationFile: { readonly path: string };
+  /** The settings with which this manager has started. */
+  readonly settings: LocalPart;
+  readonly onProblems: (problems: readonly NodeProblem[]) => void;
   readonly network: Pick<NetworkEvidencePort, 'watch'>;
   readonly replication: Pick<ReplicationPort, 'watch'>;
   readonly clients: Pick<ClientPort, 'watch'>;
@@ -30,6 +37,8 @@ export interface LocalSyncOptions {
 }
 
 const RETRY_MS = 60_000;
+/** An operator can reload the ring without the manager's knowledge. */
+const COMPARE_EVERY_MS = 2000;
 
 export class LocalSync {
   readonly #options: LocalSyncOptions;
@@ -37,6 +46,9 @@ export class LocalSync {
   /** Whether the file and the ring have followed the previous configuration. */
   #isInSync = false;
   #followed: Promise<void> = Promise.resolve();
+  /** The latest configuration that the file and the ring have followed, or have failed to follow. */
+  #tried: ClusterConfiguration | null = null;
+  readonly #comparisons = setInterval(() => void this.#compare(), COMPARE_EVERY_MS).unref();
 
   constructor(options: LocalSyncOptions) {
     this.#options = options;
@@ -51,10 +63,31 @@ export class LocalSync {
     this.#options.clients.watch(configuration.clients);
     this.#options.replication.watch(replicatedDisks(configuration).map(({ name }) => name));
     this.#followWithRetry(before, configuration, revisions());
+    void this.#compare();
   }
 
   close(): void {
     this.#configuration = null;
+    clearInterval(this.#comparisons);
+  }
+
+  async #compare(): Promise<void> {
+    const { self, configurationFile, settings: manager, onProblems } = this.#options;
+    const tried = this.#tried;
+    // A lost ring connection ends the manager anyway.
+    const running = await this.#askRing().catch(() => null);
+    const configuration = this.#configuration;
+    if (running === null || configuration === null) return;
+    // A setting that the ring is about to reload is no problem.
+    if (tried !== configuration && localDifferences(running.ring, configuration).restart.length === 0) return;
+    onProblems(pendingSettings({ self, path: configurationFile.path, manager, ...running }, configuration));
+  }
+
+  async #askRing(): Promise<Pick<RunningSettings, 'ring' | 'watchdogError'>> {
+    const client = this.#options.ring;
+    const ring: LocalPart = JSON.parse(await client.runningSettings());
+    const watchdog = ring.watchdog && (await client.status()).watchdog;
+    return { ring, watchdogError: watchdog?.state === 'unusable' ? watchdog.reason : null };
   }
 
   /** Updates the file and the ring, and retries after a failure such as a full disk or an overloaded host. */
@@ -63,7 +96,13 @@ export class LocalSync {
     configuration: ClusterConfiguration,
     revisions: readonly KeptDocument[],
   ): void {
-    this.#followed = this.#followed.catch(() => {}).then(() => this.#follow(before, configuration, revisions));
+    this.#followed = this.#followed
+      .catch(() => {})
+      .then(() => this.#follow(before, configuration, revisions))
+      .finally(() => {
+        this.#tried = configuration;
+        void this.#compare();
+      });
     this.#followed.catch((error: unknown) => {
       setTimeout(() => {
         if (this.#configuration === configuration) this.#followWithRetry(before, configuration, revisions);

@@ -40,6 +40,7 @@ import type { Effects, InputBody } from '../effects.ts';
 import { cachingEnvironment, Readings } from '../environment.ts';
 import { clusterHistory } from '../history/cluster-history.ts';
 import { ManagerCore } from '../manager-core.ts';
+import { SETTINGS_SOURCE } from '../member/reporting/own-problems.ts';
 import type { AlertPort, ClientPort, NetworkEvidencePort, ReplicationPort } from '../ports.ts';
 import { QueryWorker, rejectIfInvalid } from '../query-worker/index.ts';
 import { nameOfId } from '../replicated/apply/names.ts';
@@ -227,7 +228,8 @@ class Manager implements RunningManager {
       onDigest: (digest, differs) => feed({ type: 'file-written', digest, differs }),
       log: options.log,
     });
-    this.#localSync = new LocalSync({ ...options, self: identity.name, file: this.#localFile });
+    const onProblems = this.reportProblems.bind(this, SETTINGS_SOURCE);
+    this.#localSync = new LocalSync({ ...options, self: identity.name, file: this.#localFile, settings, onProblems });
     this.#alerts = new Alerts({
       sender: options.alerts,
       resolveSecret: options.resolveSecret,

@@ -1,64 +1,24 @@
 /** The problems that this node finds with its links, and with the peers that cannot join it. */
 
-import { type ClusterConfiguration, type NodeConfiguration, parseAddress } from '@nyx/config';
 import { type NodeProblem, problemOn } from '@nyx/contract/problems';
-import { listed, t } from '@nyx/foundation';
+import { t } from '@nyx/foundation';
 import type { LinkView, RingStatus } from '@nyx/membership/client';
 import type { Agreement } from '../replicated/agreement/primary-component.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import { warning } from '../reporting/warning.ts';
 import type { RingWatch } from './ring-watch.ts';
 
-export interface OwnLinks {
-  readonly self: string;
-  readonly configuration: ClusterConfiguration | null;
-  readonly links: readonly LinkView[];
-}
-
-type Path = readonly [link: number, localAddress: string, peerAddress: string];
-
-const canonical = (address: string): string => parseAddress(address)?.canonical ?? address;
-
-const pathsText = (paths: readonly Path[]): string =>
-  [...paths]
-    .sort(([left], [right]) => left - right)
-    .map((path) => path.join(' '))
-    .join(', ');
-
-/**
- * Returns the peers whose links from this node differ from the current configuration, because the ring reads them from
- * the local file. Skips peers for which the ring has not reported any links.
- */
-export function peersOnOtherLinks({ self, configuration, links }: OwnLinks): readonly string[] {
-  const own = configuration?.nodes.find((node) => node.name === self);
-  if (!configuration || !own) return [];
-  const wanted = ({ links: addresses }: NodeConfiguration): readonly Path[] =>
-    addresses.map((address, link) => [link, canonical(own.links[link] ?? ''), canonical(address)]);
-  return configuration.nodes
-    .filter((peer) => {
-      const used = links.filter((link) => link.peer === peer.name);
-      const paths = used.map((each): Path => [each.link, canonical(each.localAddress), canonical(each.peerAddress)]);
-      return used.length > 0 && pathsText(paths) !== pathsText(wanted(peer));
-    })
-    .map((peer) => peer.name);
-}
-
 export const remedyOfUnusableLink = (node: string): string =>
   t`On ${node}, restore the address, or stop the process that holds the port. It is named in the log: journalctl -u nyxd`;
 
 /** The subject of an unusable link is its number, by which the verdict makes it the cause of that link's outage. */
-export function linkProblems(own: OwnLinks): readonly NodeProblem[] {
-  const { self, links } = own;
+export function linkProblems(self: string, links: readonly LinkView[]): readonly NodeProblem[] {
   const unusable = new Map(links.flatMap(({ link, localProblem }) => (localProblem ? [[link, localProblem]] : [])));
-  const problems = [...unusable].map(([link, reason]) => ({
+  return [...unusable].map(([link, reason]) => ({
     ...warning('NYX_CLUSTER_LINK_UNUSABLE', t`${self} cannot use link ${link}: ${reason}`, remedyOfUnusableLink(self)),
     nodes: [self],
     subject: String(link),
   }));
-  const peers = peersOnOtherLinks(own);
-  if (peers.length === 0) return problems;
-  const message = t`the links from ${self} to ${listed(peers)} differ from the current configuration`;
-  return [{ ...warning('NYX_CLUSTER_LINKS_DIFFER', message), nodes: [self] }, ...problems];
 }
 
 /** Converts the ring's rejection of a peer into a refusal. The manager gets no messages from such a peer. */

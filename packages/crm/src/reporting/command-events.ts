@@ -56,7 +56,7 @@ export const COMMAND_EVENTS = {
   ),
   'configuration-needs-reload': command<{ origin: string }>(
     ({ origin }) =>
-      t`the configuration was changed via ${origin}; to apply the new links, update the configuration file on each node and run nyxctl reload there`,
+      t`the configuration was changed via ${origin}; to apply the new links, enable maintenance mode, update the configuration file on every node, stop nyxd on all nodes and then start it again`,
     'configuration',
   ),
   'configuration-needs-rolling-restart': command<{ origin: string; settings: Names }>(

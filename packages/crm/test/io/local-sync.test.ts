@@ -8,25 +8,67 @@ import { LocalFile } from '../../src/io/local-file.ts';
 import { LocalSync } from '../../src/io/local-sync.ts';
 import { document, TWO_NODES } from '../core/two-nodes.ts';
 
+function read(text: string) {
+  const reading = readConfiguration(text, 'test');
+  assert(reading.ok, 'the test configuration is valid');
+  return reading.configuration;
+}
+
+/** The ring runs with the settings of `document()`, and the manager with those of `ofManager`. */
+function syncWith(follow: LocalFile['follow'], ofManager = document()) {
+  const membership = { configuration: { members: TWO_NODES }, absent: [] };
+  const ring = {
+    status: vi.fn().mockResolvedValue({ membership }),
+    reloadFiles: vi.fn(),
+    runningSettings: vi.fn().mockResolvedValue(JSON.stringify(read(document()))),
+  };
+  const port = { watch: () => {} };
+  const ports = { network: port, replication: port, clients: port, log: silentLog };
+  const own = { self: 'alpha', configurationFile: { path: 'nyx.yaml' }, settings: read(ofManager) };
+  const onProblems = vi.fn();
+  const part = new LocalSync({ ...own, file: { follow }, ring, onProblems, ...ports });
+  onTestFinished(() => part.close());
+  return { part, ring, onProblems };
+}
+
+const OTHER_KEY = document().replace(/key-file: .*/, 'key-file: /etc/other.key');
+const OTHER_LINK = document().replace('10.2.0.2', '10.2.0.3');
+
+test.each([
+  ['timing', `${document()}\ntiming: vm`, document(), /^Services keep running.*restart nyxd$/],
+  ['watchdog', `${document()}\nwatchdog: {}`, `${document()}\nwatchdog: {}`, /restart nyxd$/],
+  ['key-file', document(), OTHER_KEY, /restart nyxd$/],
+  ['key-file', OTHER_KEY, document(), /^Copy .* to \/etc\/other.key/],
+  ['ring-port', `${document()}\nring-port: 334`, document(), /from 334 on.*maintenance on/],
+  ['nodes', OTHER_LINK, document(), /nyxctl reload$/],
+  ['nodes', document().replaceAll('.0.2', '.0.3'), document(), /maintenance on/],
+  ['nodes and timing', `${OTHER_LINK}\ntiming: vm`, document(), /maintenance on/],
+])(
+  'reports that the ring or the manager lacks the configured %s, whatever the file says (%#)',
+  async (keys, current, ofManager, steps) => {
+    const { part, onProblems } = syncWith(async () => 'up-to-date', ofManager);
+    part.apply(read(current), () => []);
+    const message = `the configuration of ${keys} is not yet in effect on alpha`;
+    await expect
+      .poll(() => onProblems.mock.lastCall?.[0])
+      .toMatchObject([{ message, remedy: expect.stringMatching(steps) }]);
+  },
+);
+
+test('reports no setting that the ring is about to reload', async () => {
+  const { part, ring, onProblems } = syncWith(async () => 'followed');
+  ring.reloadFiles.mockImplementation(() => ring.runningSettings.mockResolvedValue(JSON.stringify(read(OTHER_LINK))));
+  part.apply(read(OTHER_LINK), () => []);
+  await expect.poll(() => onProblems.mock.calls).toEqual([[[]]]);
+});
+
 test('retries a failed update of the local file until it succeeds', async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
-  const reading = readConfiguration(document(), 'test');
-  assert(reading.ok, 'the test configuration is valid');
   const full = new Error('no space left');
   const follow = vi.fn().mockRejectedValueOnce(full).mockRejectedValueOnce(full).mockResolvedValue('stays');
-  const port = { watch: () => {} };
-  const ring = { status: vi.fn(), reloadFiles: vi.fn() };
-  const part = new LocalSync({
-    self: 'alpha',
-    file: { follow },
-    ring,
-    network: port,
-    replication: port,
-    clients: port,
-    log: silentLog,
-  });
-  part.apply(reading.configuration, () => []);
+  const { part } = syncWith(follow);
+  part.apply(read(document()), () => []);
   // Not all timers: the worker is shared, and a loop that another file has left running would never end.
   await vi.advanceTimersByTimeAsync(10 * 60_000);
   expect(follow).toHaveBeenCalledTimes(3);
@@ -43,15 +85,9 @@ test.each([
     .mockResolvedValueOnce('up-to-date')
     .mockResolvedValueOnce(outcome)
     .mockResolvedValue('followed');
-  const membership = { configuration: { members: TWO_NODES }, absent: [] };
-  const ring = { status: vi.fn().mockResolvedValue({ membership }), reloadFiles: vi.fn() };
-  const port = { watch: () => {} };
-  const ports = { network: port, replication: port, clients: port, log: silentLog };
-  const part = new LocalSync({ self: 'alpha', file: { follow }, ring, ...ports });
+  const { part, ring } = syncWith(follow);
   for (const text of [document(), second, second.replace('web:', 'proxy:')]) {
-    const reading = readConfiguration(text, 'test');
-    assert(reading.ok, 'the test configuration is valid');
-    part.apply(reading.configuration, () => []);
+    part.apply(read(text), () => []);
     await part.followed();
   }
   expect(ring.reloadFiles).toHaveBeenCalledTimes(reloads);

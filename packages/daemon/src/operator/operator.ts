@@ -19,6 +19,7 @@ export class Operator {
   readonly actions: OperatorActions = {
     'reload-files': () => this.#reload(),
     'check-restart': () => this.#checkRestart(),
+    'running-settings': async () => [JSON.stringify(this.#files.settings)],
     'rotate-key': () => this.#rotate(),
   };
   readonly #options: OperatorOptions;

@@ -262,10 +262,9 @@ export const CLUSTER_ERRORS = {
     remedy:
       'To keep the current configuration: nyxctl config show > FILE. To preview what the file would change: nyxctl config plan FILE',
   },
-  NYX_CLUSTER_LINKS_DIFFER: {
-    meaning: 'The links that a node is using differ from the links in the current configuration.',
-    remedy:
-      'On the affected node, update the configuration file and reload it: nyxctl config show > /etc/nyx/nyx.yaml && nyxctl reload',
+  NYX_CLUSTER_SETTINGS_PENDING: {
+    meaning: 'A setting of the current configuration is not in effect on a node until nyxd reloads or restarts there.',
+    remedy: 'The steps depend on the setting. To see them, run: nyxctl status',
   },
   NYX_CLUSTER_LINK_UNUSABLE: {
     meaning: 'A node cannot bind the address or the UDP port of one of its links.',

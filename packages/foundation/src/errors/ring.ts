@@ -92,7 +92,7 @@ export const RING_ERRORS = {
     remedy: 'Check the directory that the message names, its permissions and the space left on its disk.',
   },
   NYX_RING_WATCHDOG_FAILED: {
-    meaning: 'The ring process could not carry out a request for the watchdog.',
+    meaning: 'The ring process could not use the watchdog.',
     remedy: 'Check that the watchdog device exists and that no other program, such as systemd, has it open.',
   },
   NYX_RING_SOCKET_UNUSABLE: {

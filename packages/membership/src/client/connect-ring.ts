@@ -224,6 +224,10 @@ class RingConnection implements RingClient {
     await this.#ask({ type: 'check-restart' }, 'report');
   }
 
+  async runningSettings(): Promise<string> {
+    return (await this.#ask({ type: 'running-settings' }, 'report')).sentences.join('');
+  }
+
   async rotateKey(): Promise<readonly string[]> {
     return (await this.#ask({ type: 'rotate-key' }, 'report')).sentences;
   }

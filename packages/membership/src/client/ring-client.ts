@@ -83,6 +83,8 @@ export interface RingClient {
   rotateKey(): Promise<readonly string[]>;
   /** Rejects with `NYX_HOST_RESTART_UNSAFE` and the reason if this node could not rejoin after a restart of `nyxd`. */
   checkRestart(): Promise<void>;
+  /** Returns the settings from the last start or reload of `nyxd`, as JSON. Its file may have changed since. */
+  runningSettings(): Promise<string>;
   /** Asks the ring process to leave the cluster gracefully and exit. Peers see the node as `left`. */
   leaveCluster(): Promise<void>;
   /** Resolves with the reason when the connection closes. */

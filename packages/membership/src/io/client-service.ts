@@ -301,6 +301,7 @@ export class ClientService implements ConnectionOwner {
       case 'reload-files':
       case 'rotate-key':
       case 'check-restart':
+      case 'running-settings':
         void this.#operate(connection, number, request.type);
         break;
       case 'leave-cluster':

@@ -35,6 +35,8 @@ export interface OperatorActions {
   readonly 'reload-files': () => Promise<readonly string[]>;
   /** Rejects with the reason if this node could not rejoin its peers after a restart of the ring process. */
   readonly 'check-restart': () => Promise<readonly string[]>;
+  /** Resolves to one text instead: the settings that the process uses now, in a format of its choice. */
+  readonly 'running-settings': () => Promise<readonly string[]>;
   /** Rotates the cluster key on all nodes. */
   readonly 'rotate-key': () => Promise<readonly string[]>;
 }

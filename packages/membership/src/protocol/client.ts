@@ -90,6 +90,7 @@ export const ClientFrame = message({
     'give-up': [22, message({ node: [1, uint32], incarnation: [2, uint64] })],
     'check-restart': [23, Nothing],
     watchdog: [24, WatchdogRequest],
+    'running-settings': [25, Nothing],
     registry: [30, RegistryRequest],
   }),
 });

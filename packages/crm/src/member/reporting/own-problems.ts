@@ -10,8 +10,11 @@ import { NODE_PROBLEMS_MAX, PROBLEM_TEXT_MAX, type ProblemList } from '../../rep
 import type { Membership, Replica } from '../../replicated/replica.ts';
 import { reportingOf } from '../../replicated/reporting/journal.ts';
 import { warning } from '../../reporting/warning.ts';
-import { linkProblems, type OwnLinks, peerProblems } from '../ring-problems.ts';
+import { linkProblems, peerProblems } from '../ring-problems.ts';
 import type { RingWatch } from '../ring-watch.ts';
+
+/** The source under which the shell reports the settings that are not in effect. */
+export const SETTINGS_SOURCE = 'settings';
 
 const PAUSE_TIMER = 'problems/pause';
 /** Any host on the network can change the list with forged datagrams, and each report makes all members write to disk. */
@@ -49,7 +52,6 @@ export class OwnProblems {
   readonly #ring: RingWatch;
   readonly #parts: readonly CorePart[];
   readonly #bySource = new Map<string, readonly NodeProblem[]>();
-  #checkedLinks: OwnLinks | null = null;
   #sent = '';
   #isPaused = false;
 
@@ -74,11 +76,11 @@ export class OwnProblems {
   /** Updates the list at the end of a step. */
   follow(effects: Effects): void {
     if (!effects.statusChanged) return;
-    this.#checkLinks();
     this.list = withinLimits([
       ...this.#parts.flatMap(({ problems }) => problems),
       ...peerProblems(this.#self.name, this.#replica.round?.agreement ?? null, this.#ring),
       ...this.#fileProblems(),
+      ...linkProblems(this.#self.name, this.#ring.links),
       ...[...this.#bySource.values()].flat(),
     ]);
     this.#report(effects);
@@ -99,17 +101,11 @@ export class OwnProblems {
     }
   }
 
-  /** Comparing all addresses is too slow for every step. */
-  #checkLinks(): void {
-    const own = { self: this.#self.name, configuration: this.#replica.configuration, links: this.#ring.links };
-    if (own.links === this.#checkedLinks?.links && own.configuration === this.#checkedLinks.configuration) return;
-    this.#checkedLinks = own;
-    this.#bySource.set('links', linkProblems(own));
-  }
-
   /** A file that the node is about to update is no problem, and neither is an edit that has just been applied. */
   #fileProblems(): readonly NodeProblem[] {
     if (!this.file?.differs || this.file.digest === this.#replica.state.committed.documentDigest) return [];
+    // The procedure for a pending setting updates the file too, at the step where that is safe.
+    if (this.#bySource.get(SETTINGS_SOURCE)?.length) return [];
     const { name, file } = this.#self;
     const message = t`${file.path} on ${name} differs from the current configuration`;
     const remedy = t`To keep the current configuration, run on ${name}: nyxctl config show > ${file.path}. To see what the file would change, run: nyxctl config plan ${file.path}`;
