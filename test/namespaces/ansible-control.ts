@@ -17,7 +17,11 @@ export interface PlayResult {
   readonly changed: readonly number[];
 }
 
-export const managedConfiguration = ({ hosts }: HostSite): string => `fencing:
+export const managedConfiguration = ({ hosts }: HostSite): string => `timing:
+  profile: wide-area
+  merge-interval: 900ms
+link-policy: active
+fencing:
 ${hosts
   .map(
     ({ name }, index) => `  power-${name}:

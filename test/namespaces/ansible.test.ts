@@ -67,9 +67,11 @@ describe.skipIf(!canMakeNodes || reason !== null)('Ansible', () => {
     await onAll('test ! -e /etc/nyx && test ! -e /usr/sbin/nyxctl');
   });
 
-  it('builds a redundant cluster without logging a secret', async () => {
+  it('builds a redundant cluster with its timing in effect, without logging a secret', async () => {
     const { output } = await play('cluster.yml', '-vvv', '--diff');
     await untilRedundant();
+    for (const ring of await onAll('nyxctl ring --json')) expect(JSON.parse(ring).timing.mergeIntervalMs).toBe(900);
+    expect(output).not.toContain('not yet in effect');
     for (const log of [output, ...(await onAll('journalctl'))])
       expect(log).not.toMatch(new RegExp(`${BMC_USER.password}|nyxi_`));
     expect
@@ -97,6 +99,14 @@ describe.skipIf(!canMakeNodes || reason !== null)('Ansible', () => {
     expect(await first.must('nyxctl config show')).toBe(configuration);
     await first.must('nyxctl witness remove');
     await untilRedundant();
+  });
+
+  extended('reports the restart that a changed timing needs', async () => {
+    const edited = JSON.stringify(managedConfiguration(site()).replace('900ms', '800ms'));
+    const { output } = await play('cluster.yml', '-e', `{"nyx_configuration": ${edited}}`);
+    for (const { name } of site().hosts)
+      expect(output).toMatch(new RegExp(`timing is not yet in effect on ${name}.*systemctl restart nyxd`));
+    await site().first.must('nyxctl config show | sed s/800ms/900ms/ | nyxctl config apply -');
   });
 
   extended('upgrades no further node after an upgrade has failed', async () => {

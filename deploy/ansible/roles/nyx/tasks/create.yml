@@ -16,6 +16,22 @@
         argv: "{{ ['/usr/sbin/nyxctl', 'setup', nyx_cluster_name, '--protection', nyx_protection] + nyx_node_options }}"
         creates: /etc/nyx/nyx.yaml
 
+    # A restart costs nothing yet, and the other hosts then join with these settings.
+    - name: Put the timing and the link policy into effect
+      ansible.builtin.shell:
+        cmd: |
+          set -e -o pipefail
+          { /usr/sbin/nyxctl config show; cat; } | /usr/sbin/nyxctl config apply --reason Ansible -
+          /usr/sbin/nyxctl config show > /etc/nyx/nyx.yaml
+          systemctl restart nyxd
+          /usr/sbin/nyxctl setup --timeout {{ nyx_wait_seconds }}s # Only waits until the node is ready.
+        stdin: "{{ nyx_ring_sections | join('\n') }}"
+        executable: /bin/bash
+      vars:
+        nyx_ring_sections: "{{ nyx_configuration | regex_findall('(?m)^(?:timing|link-policy)' ~ nyx_section_pattern) }}"
+      changed_when: true
+      when: nyx_ring_sections | length > 0
+
     - name: Record that the host is a node
       ansible.builtin.set_fact:
         nyx_is_member: true

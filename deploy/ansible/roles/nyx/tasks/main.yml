@@ -41,3 +41,25 @@
 - name: Apply the configuration
   ansible.builtin.include_tasks: configure.yml
   when: nyx_configuration | length > 0 and inventory_hostname == nyx_members[0]
+
+- name: Look for settings that are not in effect
+  ansible.builtin.command: /usr/sbin/nyxctl status --json
+  register: nyx_final_status
+  check_mode: false
+  changed_when: false
+  # In check mode, Nyx may not be installed yet.
+  failed_when: false
+  no_log: true
+
+# The operator chooses the time, because a restart can interrupt services.
+- name: Report a restart that is due
+  ansible.builtin.debug:
+    msg: "{{ nyx_pending[0].summary }} {{ nyx_pending[0].nextStep.text }}"
+  vars:
+    nyx_view: "{{ nyx_final_status.stdout | from_json }}"
+    nyx_pending: >-
+      {{ nyx_view.verdict.problems | selectattr('code', 'eq', 'NYX_CLUSTER_SETTINGS_PENDING')
+         | selectattr('nodes', 'contains', nyx_view.seenBy) | list }}
+  when:
+    - nyx_final_status.rc == 0
+    - nyx_pending | length > 0

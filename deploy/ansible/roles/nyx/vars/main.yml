@@ -11,6 +11,8 @@ nyx_apt_install:
   - "{{ nyx_package_copy if nyx_package_file else nyx_package }}"
 nyx_node_options: >-
   {{ nyx_links | map('regex_replace', '^', '--link=') | list + (['--name=' ~ nyx_node_name] if nyx_node_name else []) }}
+# Matches a top-level section of a configuration, after its key.
+nyx_section_pattern: ':.*(?:(?:\n *(?:#.*)?)*\n(?: +[^ #\n]|[}]).*)*'
 
 # The hosts of the cluster that are unreachable, have failed, or are excluded by --limit or serial.
 nyx_absent_hosts: "{{ groups[nyx_group] | reject('in', ansible_play_batch) | list }}"
