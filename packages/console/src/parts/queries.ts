@@ -13,7 +13,7 @@ const BATCH_MAX = 16;
 export const stateRevision = computed(() => {
   if (liveStatus.value === null) return '';
   const { settled, lastEvent, quorum, manager, configuration, nodes, failures } = liveStatus.value;
-  const states = [manager, ...nodes].map(({ state }) => state);
+  const states = [manager.state, ...nodes.map(({ state, unfit }) => [state, unfit])];
   return [settled && lastEvent, quorum.quorate, configuration.version, failures.length, states].join();
 });
 

@@ -19,7 +19,8 @@ function NodeAction({ status, name }: { readonly status: StatusView; readonly na
   if (mayNeedConfirmation(status, name)) return <StepButton action={{ type: 'recover', resource: null, node: name }} />;
   if (hasMaintenance(status, name)) return <ActButton act={ACTS.maintenance(false, name, 'nodes')} />;
   if (node?.standby) return <ActButton act={ACTS.unstandby(name)} />;
-  return node?.state === 'online' ? <ActButton act={ACTS.standby(name)} /> : null;
+  // The way out for an unfit node is the next step of its problem.
+  return node?.state === 'online' && !node.unfit ? <ActButton act={ACTS.standby(name)} /> : null;
 }
 
 export function ClusterScreen({ status }: { readonly status: StatusView }) {
