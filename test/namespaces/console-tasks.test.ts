@@ -5,18 +5,19 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { untilWhole } from '../../tools/lab/console-clusters.ts';
 import { goTo } from '../../tools/lab/console-visitor.ts';
 import { SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
-import { DEADLINE_MS } from './bed.ts';
+import { DEADLINE_MS, outputOf } from './bed.ts';
 import { canBrowse, confirmDialog, pressInPanel, useConsole } from './console-bed.ts';
 
 const ROLES = ['viewer', 'operator', 'administrator'] as const;
 const [PRIMARY, SECONDARY, FLOATING] = ['nyx-primary', 'nyx-secondary', SERVICE_ADDRESS];
 const PASSWORD = 'correct horse battery';
 const SECRET = 'a value for the BMC';
+const POWER_SOCKET = '/run/nyx-lab/power/socket';
 const WAIT = { timeoutMs: DEADLINE_MS };
 
 const press = (within: Page | Locator, name: string) => within.getByRole('button', { name }).press('Enter');
 const twice = (password: string) => ({ 'New password': password, Repeat: password });
-const rowOf = (page: Page, card: string, hasText: string) =>
+const rowOf = (page: Page, card: string, hasText: string | RegExp) =>
   page.getByRole('region', { name: card }).locator('li', { hasText });
 
 /** Fills in the open dialog and submits it. Waits until it shows the text `result`, or else until it has closed. */
@@ -85,7 +86,8 @@ describe.skipIf(!canBrowse)('the tasks of the console', { timeout: 4 * DEADLINE_
     await submit(page);
     expect(await statusWith(page, signedIn.token)).toBe(401);
     await press(alice, 'Delete');
-    await submit(page);
+    await submit(page, {}, 'have ended');
+    await press(page, 'Close');
     await alice.waitFor({ state: 'detached' });
 
     await press(page, 'Create token');
@@ -106,6 +108,34 @@ describe.skipIf(!canBrowse)('the tasks of the console', { timeout: 4 * DEADLINE_
     await page.locator('.audit').getByLabel('User').fill('administrator');
     await page.keyboard.press('Enter');
     await revocation.waitFor();
+  });
+
+  it("gives nyxctl's advice after a new password, the deletion of an administrator and a new BMC secret", async () => {
+    await api().putUser('leaver', PASSWORD, 'administrator');
+    const own = await enter('leaver', '#/admin');
+    await press(own, 'Add user');
+    await submit(own, { Name: 'spare', Role: 'administrator', ...twice(PASSWORD) });
+    await bed().session.nyxctl(PRIMARY, 'token', 'create', 'deploy', '--user', 'leaver');
+    await own.locator('.own summary').press('Enter');
+    await press(own, 'Change password');
+    await submit(own, { Current: PASSWORD, ...twice('another password') }, 'stay valid: deploy');
+    await own.close();
+
+    // The lab's fence agent has no password, so its socket stands in.
+    await api().setSecret('bmc', `/${POWER_SOCKET}`);
+    const edit = `nyxctl config show | sed 's|${POWER_SOCKET}|{ secret: bmc }|' | nyxctl config apply -`;
+    await outputOf(bed().session, PRIMARY, 'sh', '-c', edit);
+    const page = await enter('administrator', '#/admin');
+    await rowOf(page, 'Users', 'created by leaver').waitFor();
+    for (const [row, button, fields, advice] of [
+      [rowOf(page, 'Users', /^leaver/), 'Edit', twice(PASSWORD), 'stay valid: deploy'],
+      [rowOf(page, 'Users', /^leaver/), 'Delete', {}, 'still have access: spare'],
+      [rowOf(page, 'Secrets', /^bmc/), 'Set value', { Value: POWER_SOCKET }, 'nyxctl fence-device test'],
+    ] as const) {
+      await press(row, button);
+      await submit(page, fields, advice);
+      await press(page, 'Close');
+    }
   });
 
   it('an administrator sets a secret on all nodes, and downloads a report without its value', async () => {

@@ -60,6 +60,9 @@ describe('user', () => {
     expect(await signIn('bob', 'correct horse')).toMatchObject({ role: 'administrator' });
     await bed.ask('token', 'create', 'deploy', '--user', 'bob', '--role', 'operator', '--expires', '90d');
     expect((await bed.ask('token', 'list')).stdout).toMatch(/^deploy +bob +operator .* UTC$/m);
+    expect((await bed.pipe('battery staple', 'user', 'password', 'bob')).stdout).toContain('stay valid: deploy');
+    expect((await bed.ask('user', 'role', 'bob', 'operator')).stdout).toContain('key rotate');
+    await bed.ask('user', 'role', 'bob', 'administrator');
     expect((await bed.ask('user', 'remove', 'bob')).stdout).toMatch(/Revoked tokens: deploy\n.*key rotate/s);
     expect((await bed.ask('user', 'list')).stdout).not.toContain('bob');
   });

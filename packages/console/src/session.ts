@@ -121,6 +121,8 @@ export const post = async <Answer>(path: string, body?: unknown, signal?: AbortS
 export const put = async <Answer>(path: string, body: unknown): Promise<Answer> =>
   parseResponse(await send('PUT', path, body));
 
+export const remove = async <Answer>(path: string): Promise<Answer> => parseResponse(await send('DELETE', path));
+
 addEventListener('storage', ({ key }) => {
   if (key === KEY || key === null) session.value = stored();
 });

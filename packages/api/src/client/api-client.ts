@@ -53,6 +53,7 @@ import type {
 import { hasCredential } from '@nyx/foundation';
 import { parseInvitation } from '../http/invitation.ts';
 import type {
+  Advised,
   CertificateView,
   ChangeReport,
   CommandAnswer,
@@ -139,7 +140,7 @@ export interface ApiClient {
   manualOf(agent: string): Promise<AgentManual>;
   /** Stores a secret on all online nodes. Never replaces one. */
   secrets(): Promise<SecretSummary[]>;
-  setSecret(name: string, value: string): Promise<SecretChange>;
+  setSecret(name: string, value: string): Promise<SecretChange & Advised>;
   removeSecret(name: string): Promise<SecretChange>;
   /** Queries a fence device for the power state of its targets, without fencing any node. */
   testDevice(device: string): Promise<TestReport>;
@@ -224,7 +225,7 @@ export interface ApiClient {
   /** Ends all sessions of the signed-in user. */
   signOut(): Promise<void>;
   /** Changes the signed-in user's password, ends all of that user's sessions, and returns a new session. */
-  changePassword(passwords: { readonly old: string; readonly new: string }): Promise<CreatedSession>;
+  changePassword(passwords: { readonly old: string; readonly new: string }): Promise<CreatedSession & Advised>;
 }
 
 const waitQuery = (wait: Wait | null): Record<string, string> =>

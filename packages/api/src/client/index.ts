@@ -2,6 +2,7 @@ export { arrivalsOf } from '../http/arrivals.ts';
 export { type Invitation, parseInvitation } from '../http/invitation.ts';
 export { PASSWORD_LENGTH_MIN } from '../http/password-length.ts';
 export type {
+  Advised,
   CertificateView,
   ClusterSample,
   CommandAnswer,

@@ -62,16 +62,24 @@ export const GrantReference = Type.String({
   description: 'The name or ID, or `sha256:` and the SHA-256 of the secret in lowercase hexadecimal.',
 });
 
+export const Advice = Type.Array(Type.String(), {
+  description: 'Paragraphs that tell the user what the change has left to check or do. Often empty.',
+});
+export interface Advised {
+  readonly advice: string[];
+}
+
 /** The response to a change request. `outcome` is null if the request did not wait. */
 export const CommandAnswer = Type.Object(
   {
     changed: Changed,
     acceptance: Type.Ref('CommandAcceptance'),
     outcome: Nullable(Type.Ref('CommandOutcome')),
+    advice: Advice,
   },
   { $id: 'CommandAnswer', additionalProperties: false },
 );
-export interface CommandAnswer {
+export interface CommandAnswer extends Advised {
   readonly changed: boolean;
   readonly acceptance: CommandAcceptance;
   readonly outcome: CommandOutcome | null;

@@ -3,7 +3,8 @@
 import { SecretChange, SecretSummary, SITE_CERTIFICATE_SECRET } from '@nyx/contract';
 import { NyxError, t } from '@nyx/foundation';
 import { Type } from 'typebox';
-import { Listing } from '../http/schemas.ts';
+import { Advice, Listing } from '../http/schemas.ts';
+import { secretAdvice } from '../server/advice.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 const tags = ['configuration'];
@@ -43,6 +44,7 @@ export const secretRoutes: RoutePlugin = async (app, { equipment: { secrets } })
         operationId: 'setSecret',
         summary: 'Store or replace a secret on all nodes',
         description: 'A node that is offline gets the value when it returns. No resource is restarted.',
+        response: { 200: Type.Object({ ...SecretChange.properties, advice: Advice }) },
         // No agent can receive a NUL, and Node.js would quote the value in its error.
         body: Type.Object(
           { value: Type.String({ minLength: 1, maxLength: 8192, pattern: '^[^\\x00]*$' }) },
@@ -50,7 +52,10 @@ export const secretRoutes: RoutePlugin = async (app, { equipment: { secrets } })
         ),
       },
     },
-    async ({ params, body }) => secrets.set(unreserved(params.name), body.value),
+    async ({ params, body }) => {
+      const change = await secrets.set(unreserved(params.name), body.value);
+      return { ...change, advice: secretAdvice(change) };
+    },
   );
 
   app.delete(

@@ -7,8 +7,9 @@ import { Type } from 'typebox';
 import { rateLimit } from '../access/rate-limit.ts';
 import type { Sessions } from '../access/sessions.ts';
 import { ownerFor } from '../access/tokens.ts';
-import { type CreatedSession, NewPassword, PresentedPassword, type SessionView, UserName } from '../http/schemas.ts';
+import { Advice, CreatedSession, NewPassword, PresentedPassword, type SessionView, UserName } from '../http/schemas.ts';
 import { isForwarded, principalOf } from '../server/access.ts';
+import { passwordAdvice } from '../server/advice.ts';
 import { optionalBody } from '../server/command-route.ts';
 import type { RouteOptions, RoutePlugin } from '../server/route-options.ts';
 
@@ -44,6 +45,7 @@ async function signIn(
 const Created = Type.Ref('CreatedSession', {
   description: 'The session token is shown only in this response and cannot be retrieved later.',
 });
+const Renewed = Type.Object({ ...CreatedSession.properties, advice: Advice }, { description: 'The new session.' });
 
 function signInRoutes(app: App, { sessions }: RouteOptions): void {
   app.post(
@@ -101,8 +103,9 @@ function signInRoutes(app: App, { sessions }: RouteOptions): void {
   );
 }
 
-function ownRoutes(app: App, { service, sessions, clock }: RouteOptions): void {
-  const submit = selfService({ service, clock });
+function ownRoutes(app: App, options: RouteOptions): void {
+  const { sessions } = options;
+  const submit = selfService(options);
   app.get(
     '/session',
     {
@@ -148,7 +151,7 @@ function ownRoutes(app: App, { service, sessions, clock }: RouteOptions): void {
           'Revokes all sessions of the user and returns a new one. A wrong old password counts as a failed sign-in.',
         tags: ['users'],
         body: Type.Object({ old: PresentedPassword, new: NewPassword }, { additionalProperties: false }),
-        response: { 200: Created },
+        response: { 200: Renewed },
       },
     },
     async (request, reply) => {
@@ -160,7 +163,7 @@ function ownRoutes(app: App, { service, sessions, clock }: RouteOptions): void {
       const user = await sessions.credentials(name, request.body.new, before.role);
       await submit(name, { type: 'put-user', user, replaces });
       reply.header('cache-control', 'no-store');
-      return sessions.begin(user);
+      return { ...sessions.begin(user), advice: passwordAdvice(options, name) };
     },
   );
 }

@@ -6,12 +6,12 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
 import { bearerTokenOf } from '../access/bearer-token.ts';
 import type { Authenticator } from '../access/principal.ts';
-import type { Sessions } from '../access/sessions.ts';
 import { type CommandAnswer, Listing, NewPassword, UserName } from '../http/schemas.ts';
 import { isForwarded, principalOf } from '../server/access.ts';
+import { demotionAdvice, passwordAdvice, removalAdvice } from '../server/advice.ts';
 import { authenticatorOf } from '../server/authenticator.ts';
 import { ChangeQuery, COMMAND_RESPONSES, executeCommand } from '../server/command-route.ts';
-import type { RoutePlugin } from '../server/route-options.ts';
+import type { RouteOptions, RoutePlugin } from '../server/route-options.ts';
 
 const Named = Type.Object({ name: Type.String() });
 const UserBody = Type.Object(
@@ -42,7 +42,10 @@ function currentAdministrator(request: FastifyRequest, authenticator: Authentica
   throw new NyxError('NYX_API_UNAUTHENTICATED', t`The session or token was revoked during the request.`);
 }
 
-function endingRoutes(app: App, sessions: Sessions, change: Change): void {
+const withAdvice = (answer: CommandAnswer, advice: readonly string[]): CommandAnswer =>
+  answer.changed ? { ...answer, advice: [...new Set(advice)] } : answer;
+
+function endingRoutes(app: App, options: RouteOptions, change: Change): void {
   app.delete(
     '/users/:name',
     {
@@ -55,7 +58,10 @@ function endingRoutes(app: App, sessions: Sessions, change: Change): void {
         response: COMMAND_RESPONSES,
       },
     },
-    async ({ params: { name }, query }, reply) => change({ type: 'remove-user', name }, query, reply),
+    async ({ params: { name }, query }, reply) => {
+      const advice = removalAdvice(options, name);
+      return withAdvice(await change({ type: 'remove-user', name }, query, reply), advice);
+    },
   );
 
   app.delete(
@@ -71,7 +77,7 @@ function endingRoutes(app: App, sessions: Sessions, change: Change): void {
       },
     },
     async ({ params: { name }, query }, reply) =>
-      change({ type: 'end-sessions', name, sessionSecret: sessions.newSecret() }, query, reply),
+      change({ type: 'end-sessions', name, sessionSecret: options.sessions.newSecret() }, query, reply),
   );
 }
 
@@ -121,17 +127,17 @@ export const userRoutes: RoutePlugin = async (app, options) => {
       const known = service.users.known().find((each) => each.name === name);
       if (body.createOnly && known && (known.role !== role || known.passwordDigest !== user?.passwordDigest))
         throw new NyxError('NYX_API_USER_EXISTS', t`The user ${name} already exists.`);
-      if (user === null)
-        return change(
-          { type: 'set-role', name, role, sessionSecret: sessions.newSecret(), ...condition },
-          query,
-          reply,
-        );
+      const ofRole = role === 'administrator' ? [] : demotionAdvice(options, name);
+      if (user === null) {
+        const command = { type: 'set-role', name, role, sessionSecret: sessions.newSecret(), ...condition } as const;
+        return withAdvice(await change(command, query, reply), ofRole);
+      }
       // Hashes wait in a queue. An administrator who was removed meanwhile must not create their user again.
       const createdBy = currentAdministrator(request, authenticatorOf(options));
-      return change({ type: 'put-user', user, replaces: null, createdBy, ...condition }, query, reply);
+      const answer = await change({ type: 'put-user', user, replaces: null, createdBy, ...condition }, query, reply);
+      return withAdvice(answer, known ? [...passwordAdvice(options, name), ...ofRole] : []);
     },
   );
 
-  endingRoutes(app, sessions, change);
+  endingRoutes(app, options, change);
 };

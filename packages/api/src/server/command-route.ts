@@ -73,7 +73,7 @@ export async function executeCommand(
   const outcome = timeoutMs === null ? null : await service.settle(command, acceptance, timeoutMs);
   reply.code(outcome?.settled ? 200 : 202);
   const { isUnchanged, mustShutDown = false, interruptsServices = false, ...accepted } = acceptance;
-  return { changed: !isUnchanged, acceptance: { ...accepted, mustShutDown, interruptsServices }, outcome };
+  return { changed: !isUnchanged, acceptance: { ...accepted, mustShutDown, interruptsServices }, outcome, advice: [] };
 }
 
 /** Throws unless `name` is one of the `known` names, and suggests the nearest one. */

@@ -112,7 +112,7 @@ export const daemonStop: Command = {
       return leaving;
     });
     const answer = await Promise.race([leaving, failing]).finally(() => watch.abort());
-    context.result(answer ?? { changed: true, acceptance: null, outcome: null });
+    context.result(answer ?? { changed: true, acceptance: null, outcome: null, advice: [] });
     if (answer?.outcome) printHandover(context, answer.outcome);
     terminal.print(
       wait === null ? 'This node is leaving the cluster.' : 'This node has left the cluster, and nyxd has stopped.',

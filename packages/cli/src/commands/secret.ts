@@ -1,5 +1,4 @@
 /** `secret set`, `secret list` and `secret remove`: manage the passwords that the configuration refers to by name. */
-import type { SecretChange } from '@nyx/contract';
 import { isIdentifier, listedInFull, printable } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
@@ -11,19 +10,6 @@ export function noteMissingValue({ terminal }: CommandContext, missingOn: readon
   if (missingOn.length === 0) return;
   terminal.note(`Not yet stored on ${printable(listedInFull(missingOn))}.`);
   terminal.note('A node gets the value when it is online together with a node that has it. Keep a copy until then.');
-}
-
-function printUsers({ terminal, program }: CommandContext, usedBy: SecretChange['usedBy']): void {
-  for (const { kind, id } of usedBy) {
-    const name = printable(id);
-    const lines = {
-      'fence-device': `The fence device ${name} uses it from now on. To test it: ${program} fence-device test ${name}`,
-      alert: `The alert ${name} uses it from now on. To test it: ${program} alert test ${name}`,
-      witness: 'The witness uses it from now on.',
-      resource: `${name} was not restarted. If it reads the value only at its start: ${program} restart ${name}`,
-    };
-    terminal.print(lines[kind]);
-  }
 }
 
 /** The message omits the name, because it may have the form NAME=VALUE. */
@@ -60,8 +46,7 @@ export const secretSet: Command = {
     const result = await context.api().setSecret(name, await askValue(context, name));
     context.result(result);
     terminal.print(result.changed ? `Stored the secret ${name}.` : `unchanged: ${name} already has this value`);
-    if (result.changed) printUsers(context, result.usedBy);
-    noteMissingValue(context, result.missingOn);
+    for (const paragraph of result.advice) terminal.print(printable(paragraph));
     return EXIT.done;
   },
 };

@@ -1,7 +1,7 @@
 /** `user`: manages the users who can sign in, for example to the web console. */
 import { type ApiClient, type CommandAnswer, PASSWORD_LENGTH_MIN } from '@nyx/api/client';
 import type { UserRole } from '@nyx/contract';
-import { NyxError } from '@nyx/foundation';
+import { NyxError, printable } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
 import { parseRole, roleOption } from '../role-option.ts';
@@ -29,6 +29,7 @@ export async function newPassword(terminal: Terminal, name: string): Promise<str
 function report(context: CommandContext, answer: CommandAnswer): void {
   context.result(answer);
   context.terminal.print(answer.acceptance.summary);
+  for (const paragraph of answer.advice) context.terminal.print(printable(paragraph));
 }
 
 const PASSWORD_INPUT = `USER defaults to ${USER_DEFAULT}. The command prompts for the password or reads one line from stdin; the minimum length is ${PASSWORD_LENGTH_MIN} characters.`;
@@ -117,38 +118,12 @@ export const userRemove: Command = {
   examples: ['nyxctl user remove alice'],
   async run(context, [name = '']) {
     const { terminal, program } = context;
-    const api = context.api();
-    // Read the lists first: callers who remove their own user cannot read them afterwards.
-    const [users, tokens, invitations] = await Promise.all([api.users(), api.tokens(), api.invitations()]);
-    const answer = await api.removeUser(name);
-    context.result(answer);
-    if (!answer.changed) {
+    const answer = await context.api().removeUser(name);
+    if (answer.changed) report(context, answer);
+    else {
+      context.result(answer);
       terminal.print(`unchanged: there is no user named ${name}, so nothing was removed`);
       terminal.note(`List the users: ${program} user list`);
-      return EXIT.done;
-    }
-    terminal.print(answer.acceptance.summary);
-    const printList = (label: string, names: readonly string[]): void => {
-      if (names.length > 0) terminal.print(`${label}: ${names.join(', ')}`);
-    };
-    const isOwn = ({ user }: { readonly user: string }): boolean => user === name;
-    const wasAdministrator = users.some((user) => user.name === name && user.role === 'administrator');
-    terminal.print(`All sessions and sign-in links of ${name} have ended.`);
-    printList(
-      'Revoked tokens',
-      tokens.filter(isOwn).map((token) => token.name),
-    );
-    printList(
-      'Withdrawn invitations',
-      invitations.filter(isOwn).map(({ id }) => id),
-    );
-    const created = users.filter((user) => user.createdBy === name && user.name !== name).map((user) => user.name);
-    printList(`Users that ${name} created, which still have access`, created);
-    if (wasAdministrator) {
-      terminal.print(`${name} was an administrator, which equals root on every node. If you no longer trust ${name}:`);
-      terminal.print(`  1. Review their changes: ${program} audit`);
-      terminal.print('  2. Replace the passwords, tokens and secrets that they may know.');
-      terminal.print(`  3. Replace the cluster key: ${program} key rotate`);
     }
     return EXIT.done;
   },

@@ -1,7 +1,7 @@
 /** The tasks of the Admin screen, each with its fields and its API request. */
-import type { CreatedToken } from '@nyx/api/client';
+import type { Advised, CreatedToken } from '@nyx/api/client';
 import type { User, UserRole } from '@nyx/contract';
-import { ApiError, get, post, put, send } from '../session.ts';
+import { ApiError, get, post, put, remove, send } from '../session.ts';
 import { adminTexts } from '../texts/admin.ts';
 import { texts } from '../texts/index.ts';
 import { Choice, NewPasswordFields, newPassword, type Task } from './task-dialog.tsx';
@@ -37,6 +37,7 @@ export function userTask(user?: User): Task {
   const t = adminTexts();
   return {
     title: user ? t.editTitle(user.name) : t.addUser,
+    doneTitle: t.saved,
     detail: user ? t.editDetail : t.rolesDetail,
     verb: t.save,
     fields: (
@@ -46,9 +47,10 @@ export function userTask(user?: User): Task {
         <NewPasswordFields isOptional={user !== undefined} />
       </>
     ),
-    async run(field) {
+    async run(field, show) {
       const body = { role: field('role'), password: newPassword(field) || undefined };
-      await put(user ? at('users', user.name) : await newEntry('users', field('name')), body);
+      const path = user ? at('users', user.name) : await newEntry('users', field('name'));
+      show(...(await put<Advised>(path, body)).advice);
     },
   };
 }
@@ -64,10 +66,14 @@ export function removalTask(collection: Collection, name: string): Task {
   const t = adminTexts();
   return {
     title: collection === 'tokens' ? t.revokeTitle(name) : t.removeTitle(name),
+    doneTitle: t.removed(name),
     detail: { users: t.removeUserDetail, tokens: t.revokeDetail, secrets: t.removeSecretDetail }[collection],
     verb: collection === 'tokens' ? t.revoke : t.remove,
     isGrave: true,
-    run: () => send('DELETE', at(collection, name)),
+    async run(_, show) {
+      const { advice = [] } = await remove<Partial<Advised>>(at(collection, name));
+      show(...advice);
+    },
   };
 }
 
@@ -104,6 +110,7 @@ export function secretTask(name?: string): Task {
   const t = adminTexts();
   return {
     title: name ? t.replaceTitle(name) : t.addSecret,
+    doneTitle: t.saved,
     detail: t.secretDetail,
     verb: t.save,
     fields: (
@@ -115,8 +122,10 @@ export function secretTask(name?: string): Task {
         </label>
       </>
     ),
-    run: async (field) =>
-      put(name ? at('secrets', name) : await newEntry('secrets', field('name')), { value: field('value') }),
+    async run(field, show) {
+      const path = name ? at('secrets', name) : await newEntry('secrets', field('name'));
+      show(...(await put<Advised>(path, { value: field('value') })).advice);
+    },
   };
 }
 

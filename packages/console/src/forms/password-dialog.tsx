@@ -1,5 +1,5 @@
 /** The dialog in which users of any role change their own password. */
-import type { CreatedSession } from '@nyx/api/client';
+import type { Advised, CreatedSession } from '@nyx/api/client';
 import { isChangingPassword } from '../parts/top-bar.tsx';
 import { put, replaceSession } from '../session.ts';
 import { adminTexts } from '../texts/admin.ts';
@@ -22,8 +22,9 @@ export function PasswordDialog() {
       </>
     ),
     async run(field, show) {
-      await replaceSession(put<CreatedSession>('session/password', { old: field('old'), new: newPassword(field) }));
-      show(t.passwordChanged);
+      const answer = put<CreatedSession & Advised>('session/password', { old: field('old'), new: newPassword(field) });
+      await replaceSession(answer.then(({ advice: _, ...session }) => session));
+      show(t.passwordChanged, ...(await answer).advice);
     },
   };
   return (

@@ -16,10 +16,12 @@ export interface Task {
   readonly detail: string;
   /** The label of the button that runs the task. */
   readonly verb: string;
+  /** Replaces the title above a result. */
+  readonly doneTitle?: string;
   readonly isGrave?: boolean;
   readonly fields?: ComponentChildren;
-  /** Rejects with an `ApiError`. The dialog closes afterward, unless the task has called `show` with a result. */
-  run(field: FieldReader, show: (result: ComponentChildren) => void): Promise<unknown>;
+  /** Rejects with an `ApiError`. The dialog closes afterward, unless the task has called `show` with the paragraphs of a result. */
+  run(field: FieldReader, show: (...result: ComponentChildren[]) => void): Promise<unknown>;
 }
 
 /** Returns the fields of the form that was submitted, and keeps the browser from sending it. */
@@ -84,29 +86,33 @@ function TaskForm({
 }: {
   readonly task: Task;
   readonly close: () => void;
-  readonly onDone?: (() => void) | undefined;
+  readonly onDone: () => void;
 }) {
   const t = texts();
   const [state, setState] = useState<'asked' | 'working' | ApiError>('asked');
-  const [result, setResult] = useState<ComponentChildren>(null);
+  const [result, setResult] = useState<ComponentChildren[] | null>(null);
   const run = async (event: Event): Promise<void> => {
     const field = submitted(event);
     if (state === 'working') return;
     setState('working');
     let finish = close;
     try {
-      await task.run(field, (shown) => {
-        finish = () => setResult(shown);
+      await task.run(field, (...shown) => {
+        if (shown.length > 0) finish = () => setResult(shown);
       });
       finish();
-      onDone?.();
+      onDone();
     } catch (error) {
       setState(asApiError(error));
     }
   };
   return result ? (
     <>
-      <p role="status">{result}</p>
+      <div class="task-result" role="status">
+        {result.map((paragraph) => (
+          <p key={paragraph}>{paragraph}</p>
+        ))}
+      </div>
       <footer>
         <button type="button" class="main" ref={takeFocus} onClick={close}>
           {t.page.close}
@@ -132,7 +138,7 @@ function TaskForm({
   );
 }
 
-export const TaskDialog = ({
+export function TaskDialog({
   task,
   onClose,
   onDone,
@@ -140,8 +146,19 @@ export const TaskDialog = ({
   readonly task: Task;
   readonly onClose: () => void;
   readonly onDone?: () => void;
-}) => (
-  <Modal title={task.title} weight={task.isGrave ? 'grave' : 'light'} onClose={onClose}>
-    {(close) => <TaskForm task={task} close={close} onDone={onDone} />}
-  </Modal>
-);
+}) {
+  const [isDone, setDone] = useState(false);
+  const finish = (): void => {
+    setDone(true);
+    onDone?.();
+  };
+  return (
+    <Modal
+      title={(isDone && task.doneTitle) || task.title}
+      weight={task.isGrave && !isDone ? 'grave' : 'light'}
+      onClose={onClose}
+    >
+      {(close) => <TaskForm task={task} close={close} onDone={finish} />}
+    </Modal>
+  );
+}

@@ -39,14 +39,19 @@ const joined = (...parts: readonly (string | false)[]): string => parts.filter(B
 
 function userRow(user: User) {
   const t = adminTexts();
-  const { name, role, passwordSet } = user;
+  const { name, role, passwordSet, createdBy } = user;
   // An administrator who removed their own access could regain it only as root on a node.
   const isOwn = name === session.value?.name;
   return (
     <CardRow
       key={name}
       name={name}
-      detail={joined(texts().health.roles[role], isOwn && t.you, !passwordSet && t.noPassword)}
+      detail={joined(
+        texts().health.roles[role],
+        isOwn && t.you,
+        !passwordSet && t.noPassword,
+        createdBy !== null && t.createdBy(createdBy),
+      )}
     >
       {isOwn ? null : (
         <div class="acts">
