@@ -40,6 +40,8 @@ export interface Transport {
 }
 
 const REQUEST_TIMEOUT_MS = 10_000;
+/** Linux repeats a lost SYN after 1, 3 and 7 s. The limit includes the TLS handshake. */
+const CONNECTION_TIMEOUT_MS = 8000;
 const DEFAULT_PORT = 2224;
 /**
  * The size limit of a response. The status of a very large cluster is a few hundred KiB, so anything larger is not from
@@ -61,11 +63,15 @@ function authorityOf(certificate: X509Certificate): X509Certificate | null {
   return issuer?.ca && certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey) ? issuer : null;
 }
 
-const whereIs = (endpoint: Endpoint): string => ('socketPath' in endpoint ? endpoint.socketPath : endpoint.url);
+const portOf = (url: string): number => Number(new URL(url).port || DEFAULT_PORT);
+
+const whereIs = (endpoint: Endpoint): string =>
+  'socketPath' in endpoint ? endpoint.socketPath : `https://${new URL(endpoint.url).hostname}:${portOf(endpoint.url)}`;
 
 const REASON_OF_ERRNO: Readonly<Record<string, string>> = {
   ENOENT: 'the socket does not exist',
   ECONNREFUSED: 'the connection was refused',
+  ETIMEDOUT: 'the connection timed out',
   EACCES: 'permission denied',
   EPERM: 'permission denied',
   ECONNRESET: 'the connection was closed before a response arrived',
@@ -79,6 +85,9 @@ function unreachable(endpoint: Endpoint, cause: unknown): NyxError {
     cause,
     data: { errno },
     ...(['EACCES', 'EPERM'].includes(errno) && { remedy: 'Run the command as root, or use --url with a token.' }),
+    ...('url' in endpoint && {
+      remedy: `Check that nyxd is running on that node, and that no firewall blocks TCP port ${portOf(endpoint.url)}.`,
+    }),
   });
 }
 
@@ -93,12 +102,12 @@ function connectFor(wanted: 'cluster' | 'host', endpoint: Endpoint, signal: Abor
         const socket = connectPlain({ path: endpoint.socketPath }, () => resolve(socket));
         return socket;
       }
-      const { hostname, port } = new URL(endpoint.url);
+      const { hostname } = new URL(endpoint.url);
       const host = hostname.replace(/^\[|\]$/g, '');
       const servername = wanted === 'cluster' ? CLUSTER_SERVER_NAME : host;
       const socket = process.getBuiltinModule('node:tls').connect({
         host,
-        port: port === '' ? DEFAULT_PORT : Number(port),
+        port: portOf(endpoint.url),
         ...(isIP(servername) === 0 ? { servername } : {}),
         rejectUnauthorized: false,
         minVersion: 'TLSv1.2',
@@ -126,13 +135,23 @@ function connectFor(wanted: 'cluster' | 'host', endpoint: Endpoint, signal: Abor
   });
 }
 
-/** Opens a connection to the API. A fingerprint that is not that of the CA may be that of the site certificate. */
+/**
+ * Opens a connection to the API. A fingerprint that is not that of the CA may be that of the site certificate. If time runs out
+ * here, no request has been sent, so the error is `NYX_API_UNREACHABLE`.
+ */
 async function connect(endpoint: Endpoint, signal: AbortSignal): Promise<Socket> {
+  if ('socketPath' in endpoint) return connectFor('cluster', endpoint, signal);
+  const limit = timeLimit(endpoint, CONNECTION_TIMEOUT_MS);
+  const either = AbortSignal.any([limit.signal, signal]);
   try {
-    return await connectFor('cluster', endpoint, signal);
+    return await connectFor('cluster', endpoint, either);
   } catch (error) {
-    if (!(error instanceof NyxError && error.code === 'NYX_API_CERTIFICATE_MISMATCH')) throw error;
-    return connectFor('host', endpoint, signal).catch(() => Promise.reject(error));
+    const code = error instanceof NyxError ? error.code : null;
+    if (code === 'NYX_API_TIMED_OUT') throw unreachable(endpoint, { code: 'ETIMEDOUT' });
+    if (code !== 'NYX_API_CERTIFICATE_MISMATCH') throw error;
+    return await connectFor('host', endpoint, either).catch(() => Promise.reject(error));
+  } finally {
+    limit.end();
   }
 }
 

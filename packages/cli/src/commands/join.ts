@@ -85,11 +85,6 @@ function toJoinError(error: unknown, address: string): unknown {
         remedy: `Check the address. If the cluster key was rotated, ${again}`,
         data: error.data,
       });
-    case 'NYX_API_UNREACHABLE':
-      return new NyxError(error.code, error.message, {
-        remedy: `Check that nyxd is running on that node and that TCP port ${new URL(urlOf(address)).port || 2224} is reachable from this host.`,
-        data: error.data,
-      });
     default:
       return error;
   }
