@@ -6,6 +6,7 @@ import { promisify } from 'node:util';
 import type { StatusView } from '@nyx/contract';
 import { isNyxError, NyxError, printable } from '@nyx/foundation';
 import type { CommandContext } from './command.ts';
+import { MANAGER_SILENT } from './configuration-file.ts';
 
 const POLL_MS = 200;
 const SYSTEMD = '/run/systemd/system';
@@ -85,7 +86,7 @@ export async function startOwnNode(
  * end the wait by rejecting.
  */
 export async function untilStatus(
-  context: CommandContext,
+  context: Pick<CommandContext, 'promptApi' | 'signal'>,
   timeoutMs: number,
   isReached: (status: StatusView) => boolean,
   lacking: (status: StatusView | null) => NyxError,
@@ -97,8 +98,8 @@ export async function untilStatus(
       last = await context.promptApi().status();
       if (isReached(last)) return last;
     } catch (error) {
-      // The daemon may still be starting.
-      if (!isNyxError(error) || error.code !== 'NYX_API_UNREACHABLE') throw error;
+      // The daemon may still be starting, or be too busy to answer one request in time.
+      if (!isNyxError(error) || !MANAGER_SILENT.has(error.code)) throw error;
       await onUnreachable?.();
     }
     await delay(POLL_MS, undefined, { signal: context.signal });

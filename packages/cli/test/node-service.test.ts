@@ -1,0 +1,18 @@
+/** Tests the wait for a state of the node. */
+
+import { createApiClient } from '@nyx/api/client';
+import { NyxError } from '@nyx/foundation';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { untilStatus } from '../src/node-service.ts';
+import { nyxctlBed } from './nyxctl-bed.ts';
+
+it('keeps polling after a request has timed out', async () => {
+  const bed = nyxctlBed();
+  onTestFinished(() => bed.remove());
+  await bed.startApi();
+  const api = createApiClient({ socketPath: bed.socketPath });
+  vi.spyOn(api, 'status').mockRejectedValueOnce(new NyxError('NYX_API_TIMED_OUT', 'one request'));
+  const context = { promptApi: () => api, signal: new AbortController().signal };
+  const late = () => new NyxError('NYX_API_TIMED_OUT', 'the deadline');
+  expect(await untilStatus(context, 60_000, () => true, late)).toMatchObject({ seenBy: 'nyx-primary' });
+});
