@@ -214,6 +214,7 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     expect(await placeOf('res_nginx')).toBe(SECONDARY);
     const banned = { RESOURCE: 'nyx-service', NODE: SECONDARY };
     await says('nyxctl ban RESOURCE NODE', /res_nginx +nyx-secondary → nyx-primary/, banned);
+    expect(await shell('! nyxctl move nyx-service 2>&1', PRIMARY)).toMatch(/cannot move .*constraint.*nyx-secondary/);
     await type('nyxctl unban RESOURCE NODE', banned);
     for (const node of [SECONDARY, PRIMARY])
       await type('nyxctl move RESOURCE [NODE]', { RESOURCE: 'nyx-service', '[NODE]': node });

@@ -577,3 +577,13 @@ it('recommends the default ports, not the sysctl, to a node that runs on a high 
   const { findings } = judge(examined(({ beta }) => Object.assign(beta, { ringPort: 5405 })));
   expect(findings).toMatchObject([{ nodes: ['beta'], remedy: expect.stringContaining('`ring-port` to 290') }]);
 });
+
+it('does not say that a link failure ends in fencing if fencing is disabled', () => {
+  const unfenced = examined((cluster) => {
+    cluster.document = DOCUMENT.replace(/, 10\.77\.1\.\d/g, '').replace(
+      /^fencing:.*\n( .*\n)*/m,
+      'fencing: unfenced\n',
+    );
+  });
+  expect(judge(unfenced).findings.find(({ kind }) => kind === 'single-link')?.message).toContain('can run twice');
+});

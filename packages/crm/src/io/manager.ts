@@ -559,10 +559,19 @@ class Manager implements RunningManager {
       if (this.#over) throw new NyxError('NYX_CLUSTER_NOT_READY', t`the cluster manager has stopped`);
       return this.#commands.submit(step, requester);
     };
+    if (command.type === 'move')
+      return submit(command).catch((error) => this.#rethrowWithReason(error, command, requester.by));
     if (command.type !== 'use-local-data') return submit(command);
     const input = this.#core.statusInput();
     const cluster = { self: input.self.name, configuration: input.configuration, absent: nonMembers(input) };
     return useLocalData({ ...this.#options, ...cluster, submit }, command);
+  }
+
+  /** Explaining a placement is too slow for this thread, so the worker does it. If it cannot, the plain refusal stands. */
+  async #rethrowWithReason(error: unknown, move: PlannedCommand, caller: string): Promise<never> {
+    if (!(error instanceof NyxError) || error.code !== 'NYX_CLUSTER_MOVE_REFUSED') throw error;
+    const [explained] = await this.checkCommands([move], caller).catch(() => []);
+    throw explained?.code === error.code ? new NyxError(error.code, explained.message, explained) : error;
   }
 
   admit(newcomer: JoiningNode, requester: Submitter, replaces?: string): Promise<NodeFiles> {

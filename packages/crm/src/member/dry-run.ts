@@ -96,18 +96,23 @@ function submit(basis: DryRunBasis, context: ApplyContext, command: ClusterComma
   return context.consequences.find((each) => each.type === 'refused')?.refusal ?? null;
 }
 
-/** A real move only refers to `why`, which is too slow for the manager's own thread. */
+/** Adds to the refusal of a move why its destination, or else each other node, does not get the resource. */
 function withPlacementReason(
   refusal: Refusal,
   command: ClusterCommand,
   model: ClusterModel | null,
   { configuration }: ApplyContext,
 ): Refusal {
-  if (refusal.code !== 'NYX_CLUSTER_MOVE_REFUSED' || command.type !== 'move' || !command.node) return refusal;
+  if (refusal.code !== 'NYX_CLUSTER_MOVE_REFUSED' || command.type !== 'move') return refusal;
   if (!model || !configuration) return refusal;
   const [placed] = primitivesNamed(configuration, command.resource);
-  const [reason] = whyNot(model, command.resource, command.node, placed?.clone?.promotion ? 'Promoted' : null).reasons;
-  return reason ? { ...refusal, message: joinClauses([refusal.message, reason.sentence]) } : refusal;
+  const role = placed?.clone?.promotion ? 'Promoted' : null;
+  const nodes = command.node ? [command.node] : model.nodes.map(({ name }) => name);
+  const reasons = nodes.flatMap((node) => {
+    const answer = whyNot(model, command.resource, node, role);
+    return answer.assigned && !command.node ? [] : (answer.reasons[0]?.sentence ?? []);
+  });
+  return { ...refusal, message: joinClauses([refusal.message, ...new Set(reasons)]) };
 }
 
 /**

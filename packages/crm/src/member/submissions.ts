@@ -120,7 +120,7 @@ function moveRefusal(view: ConfiguredView, resource: string, to: string | null):
   const [unfit] = to === null ? assignedNodes.flatMap((node) => targetRefusal(view.state, node) ?? []) : [];
   if (unfit) return unfit;
   const code = 'NYX_CLUSTER_MOVE_REFUSED';
-  const remedy = t`To see why, run: nyxctl ${to === null ? `why ${resource}` : `why ${resource} ${to}${isPromotable ? ' --role promoted' : ''}`}`;
+  const remedy = t`To see the details, run: nyxctl why ${to === null ? resource : `${resource} ${to}${isPromotable ? ' --role promoted' : ''}`}`;
   if (to === null && assignedNodes.length === 0)
     return {
       code,

@@ -334,7 +334,9 @@ const singleLink: FindingKind = {
     return [
       {
         nodes: nodes.map(({ name }) => name),
-        message: t`the cluster has only one link: if it fails, the nodes lose contact and one of them is fenced`,
+        message: configuration?.fencing.enabled
+          ? t`the cluster has only one link: if it fails, the nodes lose contact and one of them is fenced`
+          : t`the cluster has only one link: if it fails, the nodes lose contact, and without fencing a service can run twice`,
         remedy: t`Add a second link on another network, such as a direct cable, to each node's \`links\`.`,
       },
     ];

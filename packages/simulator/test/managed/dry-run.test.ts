@@ -321,6 +321,13 @@ describe('the predicted refusal of a command', () => {
       cluster.runFor(2000);
     }
   });
+
+  it.each([null, 'node-2'])('names the constraint that forbids a move to %s', (node) => {
+    const document = `${documentOf(TERMS)}\nconstraints: [{ locate: service, avoid: node-2, score: must }]\n`;
+    const basis = Scene.started({ document }).core('node-1').dryRunBasis();
+    const refusal = predictRefusal(basis, cachingEnvironment(), { type: 'move', resource: 'service', node });
+    expect(refusal?.message).toMatch(/^cannot move service.*; .*constraint.*node-2/);
+  });
 });
 
 describe('what-if with a promotable resource', () => {
