@@ -53,7 +53,7 @@ describe.skipIf(!canMakeNodes)('a change with a typing error', () => {
     for (const preview of [
       await shell('nyxctl config plan /run/draft.yaml'),
       await shell('nyxctl config plan /run/draft.yaml --json'),
-      await shell(`echo n | script -qc 'nyxctl resource add draft ${AGENT}' /dev/null`),
+      await shell(`echo n | script -qc 'nyxctl resource add draft ${AGENT} --replace' /dev/null`),
       await post('configuration/plan', { document }),
       await post('configuration/draft', { base, change }),
     ])

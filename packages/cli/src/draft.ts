@@ -4,7 +4,7 @@
  */
 
 import type { CommandAnswer } from '@nyx/api/client';
-import { checkDocument } from '@nyx/config';
+import { checkDocument, withoutNumber } from '@nyx/config';
 import type { ConfigurationChange, ConfigurationPlan } from '@nyx/contract';
 import { isNyxError, listedInFull, type NyxErrorCode } from '@nyx/foundation';
 import { CHANGE_OPTIONS, combinedOutcome, runChange } from './change.ts';
@@ -27,7 +27,7 @@ export async function showPlan(
   { showsActions, redacts }: { readonly showsActions: boolean; readonly redacts: boolean },
 ): Promise<ExitCode> {
   if (!redacts) {
-    await showDifference(context, change);
+    printDifference(context, (await context.api().configuration()).document, change.document);
     return printPlan(context, plan, showsActions);
   }
   const redactor = new (await import('@nyx/config/redactor')).Redactor();
@@ -35,18 +35,14 @@ export async function showPlan(
   for (const document of documents) redactor.addConfiguration(document);
   // An invalid file may not be YAML, in which case its secrets cannot be found.
   const [before = '', after = ''] = plan.check.valid ? documents.map((each) => redactor.configuration(each)) : [];
-  for (const line of differenceLines(before, after, context.terminal.styles)) context.terminal.print(line);
+  for (const line of differenceLines(before, after, context.terminal.styles)) context.terminal.printVerbatim(line);
   return printPlan(context, redactor.data(plan), showsActions);
 }
 
-/** Prints the diff against the current configuration, and returns the current version. */
-async function showDifference(context: CommandContext, change: ConfigurationChange): Promise<number> {
-  const { terminal } = context;
-  const { document, version } = await context.api().configuration();
-  const difference = differenceLines(document, change.document, terminal.styles);
-  for (const line of difference) terminal.print(line);
+function printDifference({ terminal }: CommandContext, before: string, after: string): void {
+  const difference = differenceLines(before, after, terminal.styles);
+  for (const line of difference) terminal.printVerbatim(line);
   if (difference.length > 0) terminal.print();
-  return version;
 }
 
 const LATE: ReadonlySet<string> = new Set<NyxErrorCode>([
@@ -123,6 +119,23 @@ export const confirmPrompt = (
   options: GivenOptions,
 ): CommandContext['terminal']['confirm'] => (options.has('yes') || options.has('json') ? null : terminal.confirm);
 
+/** True if the plan disturbs nothing that runs. With a node that is not online, the plan may be incomplete. */
+async function isHarmless(context: CommandContext, plan: ConfigurationPlan | null): Promise<boolean> {
+  if (!plan?.consequences || plan.consequences.changes.some(({ interrupts }) => interrupts)) return false;
+  const status = await previewUnlessBusy(context, context.api().status());
+  if (!status?.nodes.every(({ state }) => state === 'online')) return false;
+  // A blocked stop does not count as an interruption, but it is only postponed.
+  const blocked = new Set(plan.consequences.blocked.map(({ resource }) => withoutNumber(resource)));
+  return !status.resources.some(({ id, activeOn }) => activeOn.length > 0 && blocked.has(withoutNumber(id)));
+}
+
+interface Draft extends ConfigurationChange {
+  /** The command to suggest afterward, or `null` for none. */
+  readonly next?: string | null;
+  /** The change needs no confirmation if its plan is harmless. */
+  readonly isRoutine?: boolean;
+}
+
 /**
  * Applies a configuration change. On a terminal, first shows the plan and asks for confirmation. Calls `taken` when the
  * cluster has accepted the change. `earlier` is the outcome of a previous step of the same command, to report with it.
@@ -130,7 +143,7 @@ export const confirmPrompt = (
 export async function submitDraft(
   context: CommandContext,
   options: GivenOptions,
-  { next = 'status', ...draft }: ConfigurationChange & { readonly next?: string | null },
+  { next = 'status', isRoutine = false, ...draft }: Draft,
   taken: (answer: CommandAnswer) => void | Promise<void> = () => {},
   earlier: CommandAnswer['outcome'] = null,
 ): Promise<ExitCode> {
@@ -138,15 +151,17 @@ export async function submitDraft(
   let agreed = change;
   const confirm = confirmPrompt(context, options);
   if (confirm !== null) {
-    const version = await showDifference(context, change);
+    const { document, version } = await context.api().configuration();
     const plan = await previewUnlessBusy(context, context.api().planConfiguration(change));
+    const mustAsk = !(isRoutine && (await isHarmless(context, plan)));
+    if (mustAsk) printDifference(context, document, change.document);
     const code = plan === null ? EXIT.done : printPlan(context, plan);
     if (code !== EXIT.done) return code;
-    if (plan?.changed !== false && !(await confirm('Apply this configuration?'))) {
+    if (mustAsk && plan?.changed !== false && !(await confirm('Apply this configuration?'))) {
       context.terminal.note('The configuration was not changed.');
       return EXIT.refused;
     }
-    // The user confirmed a plan for this version, so the change must be refused if the configuration has changed since.
+    // The plan is for this version, so the change must be refused if the configuration has changed since.
     agreed = { ...change, base: plan?.version ?? version };
   }
   return runChange(context, options, {

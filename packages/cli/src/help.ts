@@ -61,7 +61,7 @@ export function fullHelp({ styles, columns }: Paper): string[] {
   const options = { ...GLOBAL_OPTIONS, version: { help: 'Show the version' } };
   const width = labelWidth(commandRows('  ', ENTRIES));
   return [
-    'nyxctl inspects and manages a Nyx high-availability cluster.',
+    'Inspect and manage a Nyx high-availability cluster.',
     '',
     usageLine(styles),
     ...COMMANDS.flatMap(({ heading, entries }) => [
@@ -90,11 +90,11 @@ export function nounHelp(noun: string, { columns }: Paper): string[] {
 export function commandHelp({ words, summary }: TableEntry, command: Command, { styles, columns }: Paper): string[] {
   const [own, global] = [optionRows(command.options), optionRows(GLOBAL_OPTIONS)];
   const width = labelWidth([...own, ...global]);
-  const usage = ['nyxctl', words, command.argumentsUsage, '[OPTION...]'].filter((part) => part !== '').join(' ');
+  const usage = [words, command.argumentsUsage, '[OPTION...]'].filter((part) => part !== '').join(' ');
   return [
     ...wrapText(`${summary}.`, columns),
     '',
-    ...hangingText(`${styles.bold('Usage')}  `, usage, columns),
+    ...hangingText(`${styles.bold('Usage')}  nyxctl `, usage, columns),
     ...(own.length === 0 ? [] : ['', styles.bold('Options'), ...labeledLines(own, columns, width)]),
     '',
     styles.bold('Global options'),

@@ -8,6 +8,6 @@ export const CHECK_EXIT: Readonly<Record<HealthSeverity, ExitCode>> = { ok: 0, w
 
 /** Prints the result as one line and returns its exit code. Removes `|`, which would start the performance data. */
 export function reportCheck(terminal: Terminal, severity: HealthSeverity, text: string): ExitCode {
-  terminal.print(`NYX ${severity.toUpperCase()} - ${printable(text.replaceAll(/[\s|]+/g, ' '))}`);
+  terminal.printVerbatim(`NYX ${severity.toUpperCase()} - ${printable(text.replaceAll(/[\s|]+/g, ' '))}`);
   return CHECK_EXIT[severity];
 }

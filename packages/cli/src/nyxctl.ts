@@ -18,7 +18,7 @@ import { refuseCredentials } from './credential-argument.ts';
 import { EXIT, type ExitCode, exitCodeOf } from './exit-code.ts';
 import { withInterrupts } from './interrupts.ts';
 import { reportCheck } from './monitoring-plugin.ts';
-import { commandOutput, type ResultPrinter, showResult } from './output.ts';
+import { commandOutput, type ResultPrinter, showVerbatim } from './output.ts';
 import { processTerminal, type Terminal } from './terminal.ts';
 import { UsageError } from './usage-error.ts';
 
@@ -26,7 +26,7 @@ import { UsageError } from './usage-error.ts';
 async function showHelp(output: ResultPrinter, topic: readonly string[]): Promise<ExitCode> {
   const { commandHelp, fullHelp, nounHelp, shortHelp } = await import('./help.ts');
   const { terminal } = output;
-  const show = (lines: readonly string[]): ExitCode => showResult(output, { help: lines.join('\n') }, lines);
+  const show = (lines: readonly string[]): ExitCode => showVerbatim(output, { help: lines.join('\n') }, lines);
   const [noun = '', verb = '--help'] = topic.slice(commandStart(topic));
   if (groupEntries(noun).length > 0 && verb.startsWith('-')) return show(nounHelp(noun, terminal));
   const entry = findCommand(topic)?.entry;
@@ -67,7 +67,7 @@ async function runCommand(argv: readonly string[], output: ResultPrinter, signal
   if (topic !== null) return showHelp(output, topic);
   if (['--version', '-V'].includes(argv.find((word) => word !== '--json') ?? '')) {
     const { VERSION } = await import('@nyx/foundation/version');
-    return showResult(output, { version: VERSION }, [`nyxctl ${VERSION}`]);
+    return showVerbatim(output, { version: VERSION }, [`nyxctl ${VERSION}`]);
   }
   const found = findCommand(argv);
   if (found === null) {

@@ -23,6 +23,17 @@ export function showResult(
   return EXIT.done;
 }
 
+/** Like {@link showResult}, for lines that must not be broken. */
+export function showVerbatim(
+  { terminal, result }: Pick<CommandContext, 'terminal' | 'result'>,
+  document: unknown,
+  lines: readonly string[],
+): ExitCode {
+  result(document);
+  for (const line of lines) terminal.printVerbatim(line);
+  return EXIT.done;
+}
+
 /** Does not parse the command line, because an invalid one must be reported as JSON too. */
 function isJsonRequested(argv: readonly string[]): boolean {
   return argv.find((word) => word === '--' || word === '--json') === '--json';
@@ -45,16 +56,16 @@ export function commandOutput(argv: readonly string[], terminal: Terminal): Resu
   const isJson = isJsonRequested(argv);
   let result: unknown;
   const emit = (item: unknown): void => {
-    if (isJson) terminal.print(JSON.stringify(item));
+    if (isJson) terminal.printVerbatim(JSON.stringify(item));
   };
   return {
-    terminal: isJson ? { ...terminal, print: () => {} } : terminal,
+    terminal: isJson ? { ...terminal, print: () => {}, printVerbatim: () => {} } : terminal,
     emit,
     result(document) {
       result = document;
     },
     finish() {
-      if (isJson && result !== undefined) terminal.print(JSON.stringify(result, null, 2));
+      if (isJson && result !== undefined) terminal.printVerbatim(JSON.stringify(result, null, 2));
     },
     fail(error, helpOffer) {
       const { code, message, remedy } = knownError(error, helpOffer);

@@ -4,13 +4,16 @@
  */
 import { printable } from '@nyx/foundation';
 import type { CommandContext } from './command.ts';
+import { widthOf } from './screens/text.ts';
 
 const CLEAR_LINE = '\r\x1b[2K';
 
 async function showEvents({ api, terminal }: CommandContext, after: number, signal: AbortSignal): Promise<void> {
   for await (const event of api().followEvents(after, signal)) {
     if (event.type !== 'entry') continue;
-    const text = `  ${printable(event.entry.message)}`.slice(0, terminal.columns - 1);
+    let text = `  ${printable(event.entry.message)}`.slice(0, terminal.columns);
+    // A line that continues on a second row could not be erased.
+    while (widthOf(text) >= terminal.columns) text = text.slice(0, -1);
     process.stderr.write(CLEAR_LINE + terminal.noteStyles.dim(text));
   }
 }

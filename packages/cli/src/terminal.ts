@@ -18,8 +18,10 @@ export interface Styles {
 }
 
 export interface Terminal {
-  /** Prints one line of the result on stdout. */
+  /** Prints one line of the result on stdout. On a terminal, a long line is broken between words. */
   print(line?: string): void;
+  /** Like `print`, but never adds a line break. For JSON, files, values and shell code. */
+  printVerbatim(text: string): void;
   /** Prints one line of a message on stderr. On a terminal, a long line is broken between words. */
   note(line?: string): void;
   readonly styles: Styles;
@@ -50,13 +52,21 @@ export function stylesFor(coloured: boolean): Styles {
 
 export const plainStyles: Styles = stylesFor(false);
 
+/** A pipe has no width, and gets each line whole. */
+const foldedFor = ({ columns }: NodeJS.WriteStream, text: string): string =>
+  columns ? foldMessage(text, columns) : text;
+
+function printQuestion(question: string): void {
+  process.stderr.write(`${foldedFor(process.stderr, question).trimEnd()} `);
+}
+
 const confirm = async (question: string): Promise<boolean> => /^y(es)?$/i.test(await ask(`${question} [y/N] `));
 
 async function ask(question: string): Promise<string> {
   // With `terminal: false`, readline does not intercept Ctrl-C, which ends the process as usual.
   const lines = createInterface({ input: process.stdin, output: process.stderr, terminal: false });
   try {
-    process.stderr.write(question);
+    printQuestion(question);
     for await (const line of lines) return line.trim();
     return '';
   } finally {
@@ -77,7 +87,7 @@ async function askSecret(question: string): Promise<string> {
     if (!process.emit('SIGINT', 'SIGINT')) process.kill(process.pid, 'SIGINT');
   });
   try {
-    stderr.write(question);
+    printQuestion(question);
     // Ctrl-D closes the input without a line. Treat that as an empty answer.
     return await lines.question('').catch(() => '');
   } finally {
@@ -86,23 +96,19 @@ async function askSecret(question: string): Promise<string> {
   }
 }
 
-/** Prints prose. On a terminal, long lines break between words; a pipe gets each line whole. */
-export function printFolded(terminal: Terminal, lines: readonly string[]): void {
-  for (const line of lines) terminal.print(terminal.isInteractive ? foldMessage(line, terminal.columns) : line);
-}
-
 export function processTerminal(): Terminal {
   const { stdout, stderr } = process;
   // Using `process.stdin` makes a pipe non-blocking, and reading it would then fail while its writer is still busy.
   const canAsk = isatty(0) && stderr.isTTY === true;
   const wanted = process.env.NO_COLOR === undefined && process.env.TERM !== 'dumb';
   return {
-    print: (line = '') => void stdout.write(`${line}\n`),
-    note: (line = '') => void stderr.write(`${stderr.columns ? foldMessage(line, stderr.columns) : line}\n`),
+    print: (line = '') => void stdout.write(`${foldedFor(stdout, line)}\n`),
+    printVerbatim: (text) => void stdout.write(`${text}\n`),
+    note: (line = '') => void stderr.write(`${foldedFor(stderr, line)}\n`),
     styles: stylesFor(wanted && stdout.isTTY === true),
     noteStyles: stylesFor(wanted && stderr.isTTY === true),
     get columns() {
-      return Math.min(COLUMNS_MAX, Math.max(COLUMNS_MIN, stdout.columns ?? COLUMNS_DEFAULT));
+      return Math.min(COLUMNS_MAX, Math.max(COLUMNS_MIN, stdout.columns || COLUMNS_DEFAULT));
     },
     isInteractive: stdout.isTTY === true,
     isNoteInteractive: stderr.isTTY === true,

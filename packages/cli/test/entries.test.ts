@@ -1,6 +1,8 @@
 /** Tests which lines of the configuration file each editing command changes. */
 import { readFileSync } from 'node:fs';
-import { readConfiguration } from '@nyx/config';
+import { statuses } from '@nyx/api/testing';
+import { checkDocument, readConfiguration } from '@nyx/config';
+import { NyxError } from '@nyx/foundation';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type NyxctlBed, nyxctlBed } from './nyxctl-bed.ts';
 
@@ -352,5 +354,58 @@ describe('removing an unreachable node', () => {
     bed.service.documents = bed.service.documents.map((edition) => ({ ...edition, document }));
     expect(await bed.ask(...words)).toMatchObject({ code: 4, stderr: expect.stringContaining('last fence device') });
     expect(bed.service.commands).toEqual([]);
+  });
+});
+
+describe('on a terminal', () => {
+  const ADD = 'resource add page ocf:heartbeat:nginx --group shop';
+  async function isAsked(command: string): Promise<boolean> {
+    const { stdout } = await bed.answer([false], ...command.split(' '));
+    const asked = stdout.includes('Apply this configuration?');
+    expect(bed.service.commands).toMatchObject(asked ? [] : [{ type: 'configure', base: 4 }]);
+    expect(/^line \d+:/m.test(stdout)).toBe(asked);
+    return asked;
+  }
+
+  it.each([
+    [ADD, false],
+    ['fence-device add pdu fence_apc targets=[alpha]', false],
+    ['resource set shop clients=http://10.0.0.9/', false],
+    ['resource add files ocf:heartbeat:Filesystem device=/dev/sdb directory=/srv fstype=ext4 --group shop', true],
+    ['resource add db ocf:heartbeat:galera --clone', true],
+    ['resource add db ocf:site:database --promotable', true],
+    ['fence-device add rack fence_apc targets=[alpha] --replace', true],
+    ['fence-device set rack timeout=90s', true],
+    ['resource set shop clients=http://10.0.0.9/ stickiness=1', true],
+    ['resource set mail clients=http://10.0.0.9/ --clone', true],
+    ['resource remove mail', true],
+    ['node add delta id=4 links=[10.0.0.4]', true],
+  ])('%s asks for confirmation: %s', async (command, asks) => {
+    expect(await isAsked(command)).toBe(asks);
+  });
+
+  it.each([
+    ['interrupts a resource', { changes: [{ sentence: 'restart web', interrupts: true, actions: null }] }],
+    ['blocks a running resource', { blocked: [{ resource: 'res_ip', sentence: 'it cannot stop' }] }],
+  ])('an addition asks if its plan %s', async (_, consequences) => {
+    bed.service.consequences = { ...bed.service.consequences, ...consequences };
+    expect(await isAsked(ADD)).toBe(true);
+  });
+
+  it('an addition asks while a node is lost', async () => {
+    bed.service.show(statuses.lostUnfencedStatus());
+    expect(await isAsked(ADD)).toBe(true);
+  });
+
+  it('an addition asks if it has no preview', async () => {
+    bed.service.planConfiguration = () => Promise.reject(new NyxError('NYX_CLUSTER_QUERY_TOO_COSTLY', 'busy'));
+    expect(await isAsked(ADD)).toBe(true);
+  });
+
+  it('a warning names no position in a file', async () => {
+    const partlyFenced = DOCUMENT.replace('alpha, beta, gamma', 'alpha');
+    bed.service.check = checkDocument(partlyFenced, 'nyxctl fence-device add pdu ip=...', {});
+    const { stderr } = await bed.answer([], ...ADD.split(' '));
+    expect(stderr).toMatch(/^warning NYX_CONFIG_NODE_WITHOUT_FENCE_DEVICE\n.*`beta`.*\n {2}remedy:/m);
   });
 });

@@ -8,9 +8,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { promisify, stripVTControlCharacters } from 'node:util';
 import { type StartApiOptions, type StartedApi, startApi } from '@nyx/api';
 import { CERTIFICATE_SOURCE, noRegistry, ScriptedCluster, scriptedEquipment, TEST_LISTENER } from '@nyx/api/testing';
-import { silentLog } from '@nyx/foundation';
+import { shellWord, silentLog } from '@nyx/foundation';
 import { nyxctl } from '../src/nyxctl.ts';
 import { plainStyles } from '../src/terminal.ts';
 
@@ -41,6 +42,8 @@ export interface NyxctlBed {
   answer(answers: readonly (boolean | string)[], ...argv: string[]): Promise<Finished>;
   /** Like `ask`, but with `input` on stdin and no terminal. */
   pipe(input: string, ...argv: string[]): Promise<Finished>;
+  /** Runs `nyxctl` as a child process on a terminal of 80 columns and 24 rows, and returns the lines that it printed. */
+  onTerminal(...argv: string[]): Promise<readonly string[]>;
   /** The global options that select this fixture's sockets. */
   readonly sockets: readonly string[];
   /** Starts `nyxctl` as a child process against this fixture's API and leaves it running. */
@@ -98,6 +101,7 @@ async function runBefore(
   const stderr: string[] = [];
   const terminal = {
     print: (line = '') => void stdout.push(`${line}\n`),
+    printVerbatim: (text: string) => void stdout.push(`${text}\n`),
     note: (line = '') => void stderr.push(`${line}\n`),
     styles: plainStyles,
     noteStyles: plainStyles,
@@ -177,6 +181,12 @@ export function nyxctlBed(): NyxctlBed {
     ask: (...argv) => runHere(...sockets, ...argv),
     answer: (answers, ...argv) => runBefore(answers, [...sockets, ...argv]),
     pipe: (input, ...argv) => runBefore(null, [...sockets, ...argv], input),
+    async onTerminal(...argv) {
+      const command = [process.execPath, PROGRAM, ...sockets, ...argv].map(shellWord).join(' ');
+      const session = ['-qc', `stty cols 80 rows 24; ${command}`, '/dev/null'];
+      const { stdout } = await promisify(execFile)('script', session, { env });
+      return stripVTControlCharacters(stdout).trimEnd().split('\r\n');
+    },
     watch(...argv) {
       const given = argv.includes('--socket') ? argv : [...sockets, ...argv];
       const child = spawn(process.execPath, [PROGRAM, ...given], { env, cwd: directory });

@@ -14,7 +14,7 @@ import { plainStyles, stylesFor } from '../src/terminal.ts';
 const WIDTHS = Array.from({ length: 81 }, (_, more) => 40 + more);
 
 /**
- * Returns the lines that are too wide. A single long word, such as a path, is allowed because splitting it would
+ * Returns the lines that are too wide. A single long word or command is allowed because splitting it would
  * prevent copying.
  */
 const tooWide = (screen: (paper: ScreenOptions) => readonly string[], widths = WIDTHS): readonly string[] =>
@@ -22,7 +22,7 @@ const tooWide = (screen: (paper: ScreenOptions) => readonly string[], widths = W
     [false, true]
       .flatMap((coloured) => screen({ columns, styles: stylesFor(coloured) }))
       .map((line) => stripVTControlCharacters(line))
-      .filter((line) => line.length > columns && line.includes(' '))
+      .filter((line) => line.length > columns && line.includes(' ') && !/^ *nyxctl /.test(line))
       .map((line) => `${columns}: ${line}`),
   );
 

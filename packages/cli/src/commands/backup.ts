@@ -155,7 +155,7 @@ export const backup: Command = {
     const { terminal } = context;
     const changed = await audited(context, 'backup', async () => {
       if (path !== '-') return storeBackup(path, text, read.configuration.cluster);
-      terminal.print(text.trimEnd());
+      terminal.printVerbatim(text.trimEnd());
       return true;
     });
     context.result(path === '-' ? { changed, ...kept } : { changed, path });

@@ -28,7 +28,7 @@ export const certificate: Command = {
       terminal.note("This node has no certificate from the cluster's CA. For the reason, run: nyxctl status");
       return EXIT.failed;
     }
-    terminal.print(authority.trimEnd());
+    terminal.printVerbatim(authority.trimEnd());
     terminal.note(`SHA-256 ${fingerprint}`);
     return EXIT.done;
   },
@@ -46,7 +46,7 @@ export const certificateFingerprint: Command = {
     if (certificate.fingerprint === null)
       throw new NyxError('NYX_API_LISTENER_DOWN', "This node's API is not listening for remote clients.");
     context.result(certificate);
-    context.terminal.print(`${certificate.fingerprint}  ${certificate.address}`);
+    context.terminal.printVerbatim(`${certificate.fingerprint}  ${certificate.address}`);
     return EXIT.done;
   },
 };

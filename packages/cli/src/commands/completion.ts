@@ -4,7 +4,7 @@
  */
 
 import type { Command } from '../command.ts';
-import { showResult } from '../output.ts';
+import { showVerbatim } from '../output.ts';
 
 /**
  * Bash splits words at colons and equals signs, which occur in agent names and settings. The script therefore splits
@@ -30,6 +30,6 @@ export const completion: Command = {
   examples: ['source <(nyxctl completion)', 'nyxctl completion > /etc/bash_completion.d/nyxctl'],
   async run(context, words) {
     const lines = words.length === 0 ? [SCRIPT] : await context.completions(words);
-    return showResult(context, words.length === 0 ? { script: SCRIPT } : { completions: lines }, lines);
+    return showVerbatim(context, words.length === 0 ? { script: SCRIPT } : { completions: lines }, lines);
   },
 };

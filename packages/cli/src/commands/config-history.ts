@@ -58,7 +58,7 @@ export const configDiff: Command = {
     const lines = differenceLines(before?.document ?? '', after.document, terminal.styles);
     const difference = differenceLines(before?.document ?? '', after.document, plainStyles);
     context.result({ from: before?.version ?? null, to: after.version, difference });
-    for (const line of lines) terminal.print(line);
+    for (const line of lines) terminal.printVerbatim(line);
     if (lines.length === 0) terminal.print('No differences.');
     return EXIT.done;
   },

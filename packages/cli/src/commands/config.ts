@@ -6,7 +6,7 @@ import { CONFIGURATION_FILE, MANAGER_SILENT } from '../configuration-file.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { originOf, readInputFile } from '../input-file.ts';
 import { withResolvedLinks } from '../resolved-links.ts';
-import { counted, foldMessage } from '../screens/text.ts';
+import { counted } from '../screens/text.ts';
 import { versionIn } from './config-history.ts';
 
 export const configShow: Command = {
@@ -27,7 +27,7 @@ export const configShow: Command = {
     // outdated, but the user wants to roll back to it.
     const text = version === null ? withVersion(configuration) : configuration.document;
     context.result(configuration);
-    context.terminal.print(text.replace(/\n$/, ''));
+    context.terminal.printVerbatim(text.replace(/\n$/, ''));
     return EXIT.done;
   },
 };
@@ -66,7 +66,7 @@ async function checkBest(
 function printCheck(context: CommandContext, origin: string, { check, leftOut, next }: Checked): void {
   const { terminal } = context;
   for (const problem of check.problems) {
-    terminal.print(terminal.isInteractive ? foldMessage(problem.rendered, terminal.columns) : problem.rendered);
+    terminal.print(problem.rendered);
     terminal.print();
   }
   const errors = check.problems.filter((problem) => problem.severity === 'error').length;
@@ -112,7 +112,7 @@ export const configSchema: Command = {
     const { editorSchema } = await import('@nyx/config');
     const schema = editorSchema();
     context.result(schema);
-    context.terminal.print(JSON.stringify(schema, null, 2));
+    context.terminal.printVerbatim(JSON.stringify(schema, null, 2));
     return EXIT.done;
   },
 };

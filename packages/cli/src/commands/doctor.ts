@@ -46,7 +46,7 @@ export const doctor: Command = {
     const examination = await examine(context);
     const { terminal } = context;
     context.result(examination);
-    for (const line of examinationLines(examination, terminal)) terminal.print(line);
+    for (const line of examinationLines(examination, terminal)) terminal.printVerbatim(line);
     return examination.findings.every(({ severity }) => severity === 'hint') ? EXIT.done : EXIT.failed;
   },
 };

@@ -1,17 +1,28 @@
 /**
  * `resource`, `node`, `fence-device`, `alert`, `defaults`, `options` and `constraint`: the most common configuration changes, implemented
  * as edits of the configuration file that preserve its comments and order. Like `config apply`, each command shows the
- * plan, asks for confirmation and submits the whole document.
+ * plan and submits the whole document.
  */
-import { SETTINGS } from '@nyx/config';
+import { dataResources, readConfiguration, SETTINGS } from '@nyx/config';
 import { applyEntryChange, constraintWords, type Noun, originOfChange } from '@nyx/config/editing';
 import type { EntryChange, NamedEntryChange } from '@nyx/contract';
 import { printable } from '@nyx/foundation';
 import type { Command, CommandContext, GivenOptions, OptionDescriptions } from '../command.ts';
-import { DRAFT_OPTIONS, submitDraft } from '../draft.ts';
+import { confirmPrompt, DRAFT_OPTIONS, submitDraft } from '../draft.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { UsageError } from '../usage-error.ts';
 import { attemptLines } from './equipment.ts';
+
+/** True for a new fence device, a new resource without data, and a client probe. `edited` is the changed document. */
+function isRoutineChange(change: EntryChange, edited: string): boolean {
+  if (change.noun === 'constraint' || change.replace) return false;
+  const { noun, verb, id, set = {}, ...rest } = change;
+  if (noun !== 'resource') return noun === 'fence-device' && verb === 'add';
+  if (verb !== 'add') return Object.keys(set).join() === 'clients' && Object.keys(rest).length === 0;
+  const read = readConfiguration(edited, '');
+  // A promotable clone replicates data, whichever agent it has.
+  return read.ok && change.mode !== 'promotable' && !dataResources(read.configuration).includes(id);
+}
 
 async function changeDocument(
   context: CommandContext,
@@ -23,8 +34,15 @@ async function changeDocument(
   const edited = applyEntryChange(document, change, (note) => context.terminal.note(note));
   // After a change of a fence device, `testingDevice` suggests the next step, which depends on the test.
   const next = change.noun === 'fence-device' && change.verb !== 'remove' ? null : 'status';
+  const isRoutine = confirmPrompt(context, options) !== null && isRoutineChange(change, edited);
   // An unchanged document is submitted too, because it may be outdated. Only the cluster can tell that nothing changes.
-  return submitDraft(context, options, { document: edited, origin: originOfChange(change), base: version, next });
+  return submitDraft(context, options, {
+    document: edited,
+    origin: originOfChange(change),
+    base: version,
+    next,
+    isRoutine,
+  });
 }
 
 /** Parses `KEY=VALUE` arguments. Throws a {@link UsageError} for an argument of any other form. */

@@ -23,7 +23,7 @@ import { ownConfiguration, ownPorts, refuseMember } from '../own-membership.ts';
 import { readTimeZone } from '../pacemaker-time-zone.ts';
 import { PREFLIGHT_OPTIONS, requireReadyHost } from '../preflight.ts';
 import { fullImportLines, type ImportReport, shortImportLines } from '../screens/import-lines.ts';
-import { plainStyles, printFolded } from '../terminal.ts';
+import { plainStyles } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
 import { createInvitation, printInvitation } from './invite.ts';
 
@@ -98,7 +98,8 @@ async function convert(named: string | undefined, options: GivenOptions, beside:
 }
 
 function printReport({ terminal }: CommandContext, report: ImportReport, options: GivenOptions): void {
-  printFolded(terminal, (options.has('details') ? fullImportLines : shortImportLines)(report, terminal.styles));
+  for (const line of (options.has('details') ? fullImportLines : shortImportLines)(report, terminal.styles))
+    terminal.print(line);
 }
 
 /** Reports on the running cluster, and changes nothing. */

@@ -11,7 +11,6 @@ import { confirmAction, YES } from '../confirmation.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { showResult } from '../output.ts';
 import { recoveryLines } from '../screens/recovery-screen.ts';
-import { wrapText } from '../screens/text.ts';
 import { UsageError } from '../usage-error.ts';
 
 const namesIn = (list: string | null): string[] => (list ?? '').split(',').filter((name) => name !== '');
@@ -42,8 +41,7 @@ async function useLocalData(context: CommandContext, options: GivenOptions): Pro
       'Verify that the peer is powered off now, even if it was fenced. Then pass --confirm=NODE --use-local-data=VOLUME.',
     );
   const status = await api.status();
-  for (const risk of dataRisks(status, resources, off))
-    for (const line of wrapText(printable(risk), terminal.columns)) terminal.note(line);
+  for (const risk of dataRisks(status, resources, off)) terminal.note(printable(risk));
   if (!(await confirmAction(context, options, `Continue with the data on ${status.seenBy}?`))) {
     terminal.note('Nothing was changed.');
     return EXIT.refused;

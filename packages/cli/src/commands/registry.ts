@@ -8,7 +8,7 @@ import {
 } from '@nyx/membership/client';
 import type { Command } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
-import { showResult } from '../output.ts';
+import { showVerbatim } from '../output.ts';
 import { watchUntilAborted, withRegistry } from '../registry-access.ts';
 import { UsageError } from '../usage-error.ts';
 
@@ -30,7 +30,7 @@ export const registryList: Command = {
   examples: ['nyxctl registry list runtime.members.'],
   async run(context, [prefix]) {
     const entries = await withRegistry(context, (registry) => registry.list(prefix));
-    return showResult(context, { entries }, entries.map(entryLine));
+    return showVerbatim(context, { entries }, entries.map(entryLine));
   },
 };
 
@@ -41,7 +41,7 @@ export const registryGet: Command = {
   examples: ['nyxctl registry get runtime.quorum.quorate'],
   async run(context, [key = '']) {
     const entry = await withRegistry(context, (registry) => registry.get(key));
-    return showResult(context, entry, [valueText(entry)]);
+    return showVerbatim(context, entry, [valueText(entry)]);
   },
 };
 
@@ -56,7 +56,7 @@ export const registrySet: Command = {
   async run(context, [key = '', typeName = '', text = '']) {
     const { type, value } = parseRegistryValue(typeName, text);
     const entry = await withRegistry(context, (registry) => registry.set(key, type, value));
-    return showResult(context, entry, [`${entry.changed ? '' : 'unchanged: '}${entryLine(entry)}`]);
+    return showVerbatim(context, entry, [`${entry.changed ? '' : 'unchanged: '}${entryLine(entry)}`]);
   },
 };
 
@@ -70,7 +70,7 @@ export const registryIncrement: Command = {
     if (!/^-?\d{1,15}$/.test(by))
       throw new UsageError(`Invalid value for --by: ${by}.`, 'Use an integer of at most 15 digits.');
     const entry = await withRegistry(context, (registry) => registry.increment(key, Number(by)));
-    return showResult(context, entry, [entryLine(entry)]);
+    return showVerbatim(context, entry, [entryLine(entry)]);
   },
 };
 
@@ -95,7 +95,7 @@ export const registryRemove: Command = {
       }
       const changed = deleted.length > 0;
       const lines = changed ? deleted.map((key) => `deleted ${key}`) : [`unchanged: no key matches ${given}`];
-      return showResult(context, { changed, deleted }, lines);
+      return showVerbatim(context, { changed, deleted }, lines);
     });
   },
 };
@@ -112,7 +112,7 @@ export const registryWatch: Command = {
       const { terminal, signal } = context;
       const print = (json: object, line: string) => {
         context.emit(json);
-        terminal.print(line);
+        terminal.printVerbatim(line);
       };
       for await (const { missed, changes } of await watchUntilAborted(registry, prefix, signal)) {
         if (missed > 0) print({ kind: 'missed', count: missed }, `missed ${missed} changes`);

@@ -11,8 +11,8 @@ import { EXIT, type ExitCode } from '../exit-code.ts';
 import { reportCheck } from '../monitoring-plugin.ts';
 import { statusOfRing } from '../ring-fallback.ts';
 import { onScreen, paint, rowsOf } from '../screens/repaint.ts';
-import { shortStatusScreen, statusScreen } from '../screens/status-screen.ts';
-import { hangingText } from '../screens/text.ts';
+import { shortStatusScreen, statusFooter, statusScreen } from '../screens/status-screen.ts';
+import { heightOf } from '../screens/text.ts';
 import { verdictSummary } from '../screens/verdict-lines.ts';
 import { UsageError } from '../usage-error.ts';
 
@@ -72,11 +72,7 @@ export const status: Command = {
     const { terminal } = context;
     const view = await readStatus(context);
     const lines = screen(view, terminal);
-    // The verdict has scrolled out of view, so repeat it where the operator is looking.
-    if (terminal.isInteractive && lines.length > rowsOf(terminal)) {
-      const hint = options.has('short') ? [] : [terminal.styles.dim('For a summary, run: nyxctl status --short')];
-      lines.push('', ...hangingText('', verdictSummary(view), terminal.columns), ...hint);
-    }
+    if (heightOf(lines, terminal.columns) > rowsOf(terminal)) lines.push(...statusFooter(view, terminal));
     context.result(view);
     for (const line of lines) terminal.print(line);
     return EXIT.done;

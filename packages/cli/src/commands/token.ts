@@ -22,8 +22,9 @@ async function printTokenUsage(context: CommandContext, { name, user, role, expi
     return;
   }
   terminal.note('To use the token from another host:');
-  terminal.note(`  nyxctl status --url https://${seenBy}:2224 --token-file FILE \\`);
-  terminal.note(`    --fingerprint ${fingerprint.replaceAll(':', '')}`);
+  terminal.note(
+    `  nyxctl status --url https://${seenBy}:2224 --token-file FILE --fingerprint ${fingerprint.replaceAll(':', '')}`,
+  );
 }
 
 export const tokenCreate: Command = {

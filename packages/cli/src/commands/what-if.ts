@@ -57,8 +57,8 @@ async function showTransitions(
   const [{ actions, edges }] = simulation.transitions;
   const { terminal } = context;
   context.result(simulation);
-  if (graph === 'json') terminal.print(JSON.stringify({ actions, edges }, null, 2));
-  else if (graph === 'dot') for (const line of graphDot(actions, edges)) terminal.print(line);
+  if (graph === 'json') terminal.printVerbatim(JSON.stringify({ actions, edges }, null, 2));
+  else if (graph === 'dot') for (const line of graphDot(actions, edges)) terminal.printVerbatim(line);
   else {
     const screen = { scores: options.has('scores'), styles: terminal.styles };
     for (const line of [...assumptionLines(request, simulation), ...simulationLines(simulation, screen)])

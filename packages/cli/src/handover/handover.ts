@@ -11,7 +11,6 @@ import { handOverObstacles, isInMaintenance } from '@nyx/import';
 import type { GroupHandle } from '@nyx/membership/client';
 import type { CommandContext, GivenOptions } from '../command.ts';
 import { readRunningCib, setMaintenanceMode, untilIdle } from '../host-pacemaker.ts';
-import { printFolded } from '../terminal.ts';
 
 export const ORIGIN = 'nyxctl adopt';
 const POLL_MS = 1000;
@@ -126,7 +125,7 @@ export async function confirmSteps(handover: Handover, steps: readonly (string |
   const { terminal } = handover.context;
   terminal.print('The resources keep running during these steps:');
   const numbered = steps.filter(Boolean).map((step, index) => `  ${index + 1}. ${step}`);
-  printFolded(terminal, numbered);
+  for (const line of numbered) terminal.print(line);
   if ((await promptOf(handover)?.('Continue?')) === false) refuseFor(['The handover was not confirmed']);
 }
 

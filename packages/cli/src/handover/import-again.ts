@@ -11,7 +11,6 @@ import { readInputFile } from '../input-file.ts';
 import { readTimeZone } from '../pacemaker-time-zone.ts';
 import { differenceLines } from '../screens/document-difference.ts';
 import { riskLines } from '../screens/import-lines.ts';
-import { printFolded } from '../terminal.ts';
 import { currentConfiguration, type Handover, ORIGIN, promptOf, refuseFor } from './handover.ts';
 
 export async function importRunning({ options }: Handover, current: ClusterConfiguration, carriesDrbdBans: boolean) {
@@ -61,7 +60,7 @@ export async function importAgain(handover: Handover, carriesDrbdBans: boolean):
     ...riskLines(risks, terminal.styles),
     '',
   ];
-  printFolded(terminal, lines);
+  for (const line of lines) terminal.print(line);
   if (conflicts.length > 0 && !options.has('yes')) {
     const conflict = `These sections were also edited in Nyx: ${listedInFull(conflicts)}`;
     if (!(await promptOf(handover)?.(`${conflict}. Replace them with Pacemaker's?`)))

@@ -1,6 +1,5 @@
 /** Keeps a handover from leaving a DRBD handler with which a failover would fail (decision 0129). */
 import { listedInFull } from '@nyx/foundation';
-import { printFolded } from '../terminal.ts';
 import { type Handover, type Host, promptOf, refuseFor } from './handover.ts';
 
 type Handler = Host['handlers'][number];
@@ -45,9 +44,6 @@ export async function confirmUnknownHandlers(handover: Handover, hosts: readonly
   const risks = [...doubts, 'If a fence-peer handler fails, DRBD refuses the promotion in a failover'];
   const [isAccepted, ask] = [handover.options.has('keep-drbd-handlers'), promptOf(handover)];
   if (!isAccepted && !ask) refuseFor([...risks, 'If the handlers work without Pacemaker, add --keep-drbd-handlers']);
-  printFolded(
-    handover.context.terminal,
-    risks.map((risk) => `${risk}.`),
-  );
+  for (const risk of risks) handover.context.terminal.print(`${risk}.`);
   if (!isAccepted && !(await ask?.('Keep these handlers?'))) refuseFor(['The handlers were not accepted']);
 }

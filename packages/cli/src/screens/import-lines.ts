@@ -2,7 +2,7 @@
 import { listedInFull } from '@nyx/foundation';
 import type { FailureComparison, Finding, ImportedCluster, Risk } from '@nyx/import';
 import type { Styles } from '../terminal.ts';
-import { foldMessage } from './text.ts';
+import { foldMessage, heightOf } from './text.ts';
 
 /** A terminal of 80 by 24, without the row of the next prompt. */
 const SCREEN = { columns: 80, rows: 23 };
@@ -64,7 +64,8 @@ export function shortImportLines(report: ImportReport, styles: Styles): readonly
   return linesWith(count, detailed);
 }
 
-const rowsOf = (lines: readonly string[]): number => foldMessage(lines.join('\n'), SCREEN.columns).split('\n').length;
+const rowsOf = (lines: readonly string[]): number =>
+  heightOf(foldMessage(lines.join('\n'), SCREEN.columns).split('\n'), SCREEN.columns);
 
 function verdictLine({ isComplete, account: { counts } }: ImportedCluster, { good, bad }: Styles): string {
   if (!isComplete) return bad(counts.blocking > 0 ? 'The import is blocked.' : 'The import is incomplete.');

@@ -3,6 +3,7 @@
  * below the previous one.
  */
 import type { Terminal } from '../terminal.ts';
+import { heightOf, widthOf } from './text.ts';
 
 const HOME = '\x1b[H';
 const CLEAR_BELOW = '\x1b[J';
@@ -20,10 +21,15 @@ export function paint(terminal: Terminal, lines: readonly string[]): void {
     for (const line of [...lines, '']) terminal.print(line);
     return;
   }
-  // Overwrite line by line instead of clearing first, to avoid flicker.
   const rows = rowsOf(terminal);
-  const shown = lines.length <= rows ? lines : [...lines.slice(0, rows - 1), '…'];
-  process.stdout.write(`${HOME}${shown.map((line) => `${line}${CLEAR_REST}\n`).join('')}${CLEAR_BELOW}`);
+  const columns = process.stdout.columns || terminal.columns;
+  let shown = lines;
+  for (let count = Math.min(lines.length, rows) - 1; count >= 0 && heightOf(shown, columns) > rows; count -= 1)
+    shown = [...lines.slice(0, count), '…'];
+  // After a full row the cursor is still on its last character, which clearing would erase.
+  const ended = (line: string): string => (line !== '' && widthOf(line) % columns === 0 ? line : line + CLEAR_REST);
+  // Overwrite line by line instead of clearing first, to avoid flicker.
+  process.stdout.write(`${HOME}${shown.map((line) => `${ended(line)}\n`).join('')}${CLEAR_BELOW}`);
 }
 
 /** Runs `show` on the terminal's alternate screen, and restores the normal screen afterwards. */

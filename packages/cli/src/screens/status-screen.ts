@@ -10,7 +10,7 @@ import type { Styles } from '../terminal.ts';
 import { factLines } from './facts.ts';
 import { nodesLines, nodesSummary } from './node-lines.ts';
 import { resourcesLines } from './resource-lines.ts';
-import { foldLine, hangingText, momentNear } from './text.ts';
+import { counted, foldLine, hangingText, heightOf, momentNear } from './text.ts';
 import { healthProblemLines, isInProblems, type ScreenOptions, serviceLines, verdictLines } from './verdict-lines.ts';
 
 /** With more resources, the screen has one line for each service instead. */
@@ -71,6 +71,21 @@ export function statusScreen(status: StatusView, options: ScreenOptions, rows = 
       : section('Resources', resourcesLines(status, columns, styles), styles)),
     ...section('Failures', failureLines(status, options), styles),
   ].flatMap(fold);
-  const fits = head.length + cluster.length + services.length <= rows;
+  const fits = heightOf([...head, ...cluster, ...services], columns) <= rows;
   return [...head, ...(fits ? [...cluster, ...services] : [...services, ...cluster])];
+}
+
+/** Repeats the headline, the worst problem and the first advice, below a screen whose top has scrolled out of view. */
+export function statusFooter(status: StatusView, options: ScreenOptions): string[] {
+  const { columns, styles } = options;
+  const open = status.verdict.problems.filter(({ acknowledgment }) => acknowledgment === null);
+  const advised = open.find(({ nextStep, countdown }) => nextStep || countdown);
+  const shown = open.filter((each, index) => index === 0 || each === advised);
+  const others = open.length - shown.length;
+  return [
+    '',
+    ...verdictLines(status, columns, styles).slice(0, 1),
+    ...shown.flatMap((each) => healthProblemLines(each, status.at, options)),
+    ...(others > 0 ? [styles.dim(`  See above for ${counted(others, 'more problem')}.`)] : []),
+  ];
 }

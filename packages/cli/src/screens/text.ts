@@ -1,26 +1,69 @@
-/** Text layout and formatting for the terminal. ANSI style sequences count as zero width. */
+/**
+ * Text layout and formatting for the terminal. Every line break is chosen here: between words, and never inside a command, so
+ * that the command can be pasted. ANSI style sequences count as zero width.
+ */
 import { stripVTControlCharacters } from 'node:util';
 
+/** Matches a character that takes two columns, as in a reason that an operator gave in Japanese. */
+const WIDE = /[\u3000-\u9fff\uac00-\ud7a3\uff01-\uff60]/g;
+
 /** Returns the number of columns that `text` occupies. */
-const widthOf = (text: string): number => stripVTControlCharacters(text).length;
+export const widthOf = (text: string): number => stripVTControlCharacters(text).replace(WIDE, '  ').length;
 
-/** Matches whitespace between words, except between a number and its time unit. */
-const BETWEEN_WORDS = /(?!(?<=\d) (?:[mµ]?s|min)\b)\s+/;
+/** Returns the number of rows that `lines` occupy. The terminal continues a long command on the next row. */
+export const heightOf = (lines: readonly string[], columns: number): number =>
+  lines.reduce((rows, line) => rows + Math.max(1, Math.ceil(widthOf(line) / columns)), 0);
 
-/** Breaks `text` at spaces into lines of at most `width` characters. A longer word gets its own line. */
-export function wrapText(text: string, width: number): string[] {
+/** The programs that messages tell the operator to run. */
+const PROGRAMS = `nyxctl nyx-witness systemctl journalctl drbdadm drbd-unfence-peer pcs crm_simulate corosync-cfgtool
+  apt arping chmod chown df etcdctl mv openssl pnpm ss ssh sysctl`.split(/\s+/);
+/** An event quotes a command with its values hidden, as in `ip=...`. That cannot be pasted, and breaks like other text. */
+const REDACTED = String.raw`(?:(?![.:] ).)*=\.\.\.`;
+/** `ip` alone is a common name for a resource. */
+const PROGRAM = `(?:${PROGRAMS.join('|')}|ip(?= (?:addr|link|route|-)))(?= )(?!${REDACTED})`;
+/** After a colon, or at the start of a line or column, apart from marks and styles. */
+const AT_START = String.raw`(?<=(?:^|: |  )(?:\W|\[\d+m)*)`;
+const ARGUMENT = String.raw`(?:(?<=[ =])(?:'[^']*'|"[^"]*")|\S)+`;
+/** A space within a clause. The dots of `dir/.` and `NODE...` end no clause. */
+const SPACE = /(?<![^/.]\.|[,:`]) (?![(←])/.source;
+/** An option with its value, or any other argument that is not an English word. */
+const OPTION = String.raw`${SPACE}(?:--?[a-z-]+ (?!-)|(?![A-Z]?[a-z']+\W*(?: |$)))${ARGUMENT}`;
+
+/** Matches the texts that stay on one line, although they contain spaces. */
+const UNBREAKABLE = new RegExp(
+  [
+    // A command that starts a clause extends to its end.
+    `(?=${PROGRAM})${AT_START}${PROGRAM}(?:${SPACE}${ARGUMENT})+`,
+    // Within a sentence, nothing marks its end. It has at most three plain words, as in `nyxctl secret set bmc`.
+    String.raw`\b${PROGRAM}(?:${OPTION})*(?:${SPACE}${ARGUMENT}(?:${OPTION})*){0,3}`,
+    // Options to add to the operator's command.
+    `(?=--)${AT_START}--[a-z-]+(?:${SPACE}${ARGUMENT})?(?:${OPTION})*`,
+    String.raw`\d (?:[mµ]?s|min)\b`,
+  ].join('|'),
+  'g',
+);
+
+/** Starts each further line with `indent`, or with less of it if the first word would not fit otherwise. */
+function breakLine(line: string, columns: number, indent: string): string[] {
+  if (widthOf(line) <= columns) return [line];
+  const joined = line.replace(UNBREAKABLE, (text) => text.replaceAll(' ', '\0'));
   const lines: string[] = [];
-  let line = '';
-  for (const word of text.split(BETWEEN_WORDS).filter((one) => one !== '')) {
-    if (line === '') line = word;
-    else if (line.length + 1 + word.length <= width) line += ` ${word}`;
+  let last = '';
+  for (const [spaced, word = ''] of joined.matchAll(/ *([^ ]+)/g)) {
+    if (widthOf(last + spaced) <= columns) last += spaced;
+    else if (widthOf(word) === 0) last += word;
     else {
-      lines.push(line);
-      line = word;
+      const isBlank = stripVTControlCharacters(last).trim() === '';
+      if (!isBlank) lines.push(last);
+      last = (isBlank ? last.replaceAll(' ', '') : '') + indent.slice(0, Math.max(0, columns - widthOf(word))) + word;
     }
   }
-  return line === '' && lines.length > 0 ? lines : [...lines, line];
+  return [...lines, last].map((each) => each.replaceAll('\0', ' '));
 }
+
+/** Breaks a paragraph into lines of at most `width` columns. A longer word or command gets its own line. */
+export const wrapText = (text: string, width: number): string[] =>
+  breakLine(text.trim().replace(/\s+/g, ' '), width, '');
 
 /** Minimum width for wrapped text. Anything narrower would have one word per line. */
 const TEXT_MIN = 18;
@@ -37,41 +80,21 @@ export function hangingText(first: string, text: string, columns: number): strin
   return wrapText(text, room).map((line, index) => (index === 0 ? first : indent) + line);
 }
 
-/**
- * Breaks an overlong line at spaces and indents the continuation lines, extending any tree branches down the left
- * margin. A word that is too wide by itself is not split, so that it can be copied.
- */
+/** Breaks an overlong line and indents the continuation lines, extending any tree branches down the left margin. */
 export function foldLine(line: string, columns: number): string[] {
-  if (widthOf(line) <= columns) return [line];
   const [margin = ''] = /^[ │├└─]*/.exec(stripVTControlCharacters(line)) ?? [];
-  const indent = `${margin.replace('├', '│').replaceAll(/[└─]/g, ' ')}  `;
-  const lines: string[] = [];
-  let last = '';
-  for (const [spaced, word = ''] of line.matchAll(/ *([^ ]+)/g)) {
-    if (widthOf(last + spaced) <= columns) last += spaced;
-    else if (widthOf(word) === 0) last += word;
-    else {
-      const isBlank = stripVTControlCharacters(last).trim() === '';
-      if (!isBlank) lines.push(last);
-      last = (isBlank ? last.replaceAll(' ', '') : '') + indent.slice(0, Math.max(0, columns - widthOf(word))) + word;
-    }
-  }
-  return [...lines, last];
+  return breakLine(line, columns, `${margin.replace('├', '│').replaceAll(/[└─]/g, ' ')}  `);
 }
 
 /** Matches a quoted line of a configuration, and the marker below it. */
 const EXCERPT = /^ +\d* \| /;
-/** Matches a command at the end of a line. */
-const COMMAND = /(?<=\b[Rr]un(?: on [^:]+)?: ).*|(?<=^ *|: )(?:nyxctl |systemctl |journalctl |--).*/;
 
-/** Folds the lines of a warning or error. Excerpts stay aligned, and a command stays whole, so that it can be pasted. */
+/** Folds each line of a message. Excerpts of a configuration stay aligned. */
 export const foldMessage = (message: string, columns: number): string =>
   message
     .split('\n')
-    .map((line) => line.replace(COMMAND, (command) => command.replaceAll(' ', '\0')))
     .flatMap((line) => (EXCERPT.test(line) ? line : foldLine(line, columns)))
-    .join('\n')
-    .replaceAll('\0', ' ');
+    .join('\n');
 
 /** Returns the length of the longest of `texts`. */
 export const widest = (texts: readonly string[]): number => Math.max(0, ...texts.map((text) => text.length));

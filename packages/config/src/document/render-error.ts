@@ -9,8 +9,8 @@ import { printableInPlace } from './text-forms.ts';
 const SHOWN_MAX = 100;
 
 /**
- * Builds the complete error for a problem at `place` in `text`. `origin` is the file name to display. The source line is
- * omitted if it overlaps one of `concealed`.
+ * Builds the complete error for a problem at `place` in `text`. `origin` is the file name, or the command that made
+ * the text. The source line is omitted if it overlaps one of `concealed`.
  */
 export function configurationError(
   origin: string,
@@ -28,10 +28,13 @@ export function configurationError(
   const excerpt = markedLine(lineText, column, place.end - place.start);
   const from = lineStart(text, start);
   const isConcealed = concealed.some((secret) => secret.start <= from + lineText.length && secret.end > from);
+  // The user of an editing command has no file in which to look up a position.
+  const isCommand = origin.startsWith('nyxctl ');
+  const hasExcerpt = !isConcealed && !(isCommand && severity === 'warning');
   const rendered = [
-    `${origin}:${line}:${column}: ${severity} ${code}`,
+    isCommand ? `${severity} ${code}` : `${origin}:${line}:${column}: ${severity} ${code}`,
     `  ${message}`,
-    ...(isConcealed ? [] : [`  ${line} | ${excerpt.line}`, `  ${' '.repeat(gutter)} | ${excerpt.mark}`]),
+    ...(hasExcerpt ? [`  ${line} | ${excerpt.line}`, `  ${' '.repeat(gutter)} | ${excerpt.mark}`] : []),
     ...(problem.allowed === undefined ? [] : [`  ${t`allowed: ${problem.allowed}`}`]),
     `  ${t`remedy:  ${remedy}`}`,
   ].join('\n');

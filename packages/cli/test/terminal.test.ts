@@ -1,0 +1,35 @@
+/** Tests what `nyxctl` prints on a real terminal of 80 columns and 24 rows. */
+import { statuses } from '@nyx/api/testing';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { type NyxctlBed, nyxctlBed } from './nyxctl-bed.ts';
+
+let bed: NyxctlBed;
+beforeEach(async () => {
+  bed = nyxctlBed();
+  await bed.startApi();
+});
+afterEach(() => bed.remove());
+
+it('breaks a sentence between words, and keeps a long command on one line', async () => {
+  const path = `${bed.directory}/cluster.key`;
+  const lines = await bed.onTerminal('key', 'generate', path);
+  expect(lines.filter((line) => line.length > 80)).toEqual([
+    `ssh root@NODE install -D -m 0600 /dev/stdin ${path} < ${path}`,
+  ]);
+});
+
+it.each(['config show', 'config show --json'])('adds no line break to %s', async (command) => {
+  const document = `cluster: nyx # ${'a long comment '.repeat(9)}.\n`;
+  bed.service.documents = bed.service.documents.map((version) => ({ ...version, document }));
+  const { stdout } = await bed.ask(...command.split(' '));
+  expect(stdout).toContain(document.trim());
+  expect(await bed.onTerminal(...command.split(' '))).toEqual(stdout.trimEnd().split('\n'));
+});
+
+it('keeps the headline and the next step of a long status in view', async () => {
+  const status = statuses.lostUnfencedStatus();
+  bed.service.show(status);
+  const visible = (await bed.onTerminal('status')).slice(-23).join(' ').replace(/ +/g, ' ');
+  expect(visible).toContain(status.verdict.headline);
+  expect(visible).toContain(status.verdict.problems[0]?.nextStep?.text);
+});
