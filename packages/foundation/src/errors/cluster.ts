@@ -287,7 +287,8 @@ export const CLUSTER_ERRORS = {
   },
   NYX_CLUSTER_FILES_DISAGREE: {
     meaning: 'The cluster cannot be created, because its nodes have different configuration files.',
-    remedy: 'Use the same configuration file on every node.',
+    remedy:
+      'Use the same configuration file on every node. On each node whose file you have changed, run: systemctl restart nyxd',
   },
   NYX_CLUSTER_CREATED_SEPARATELY: {
     meaning: 'The nodes belong to two clusters that were created separately and cannot be merged.',
