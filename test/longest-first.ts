@@ -13,6 +13,7 @@ const LONGEST = [
   'simulator/test/seeds',
   'simulator/test/cluster-scripts',
   RECIPES,
+  'namespaces/troubleshooting',
   'namespaces/console',
   'namespaces/host-faults',
   'namespaces/tour',

@@ -17,6 +17,7 @@ const SHARES = {
   recipes:
     /^nyxctl (\w+ (postgresql|mariadb|redis)\b|move (nfs|app|nightly)$|secret set mariadb|standby NODE --yes|(un)?standby "\$\(hostname)/,
   report: /^nyxctl (report\b|.* --report )/,
+  troubleshooting: /^nyxctl logs RESOURCE/,
   tour: /./,
 } as const;
 
