@@ -78,7 +78,9 @@ async function rejoin(old: Guest, survivor: Guest): Promise<void> {
 async function blackout(active: Guest, idle: Guest): Promise<void> {
   await Promise.all([active.unplug(), idle.powerOff()]);
   await bootAlone(idle);
-  await enter(idle, inline('nyxctl recover --confirm=NAME').replace('NAME', active.name));
+  const confirm = inline('nyxctl recover --confirm=NAME').replace('NAME', active.name);
+  const { status, stdout } = await idle.run(`${confirm} --timeout 10min`);
+  report('a plain recover reports that the service stays down', status === 1 && stdout.includes('nyxctl status'));
   await checkAdvice(idle, active);
   await continueAlone(idle, active);
   await rejoin(active, idle);
