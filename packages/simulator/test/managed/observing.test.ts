@@ -63,6 +63,17 @@ it('follows a move without reporting a failure, and advises only the handover', 
   expect(verdict.problems.map(({ nextStep }) => nextStep?.text)).toEqual([expect.stringContaining('nyxctl adopt')]);
 });
 
+it('ends the monitors of the former roles after a move, and those of stopped resources at the handover', () => {
+  const cluster = observer();
+  for (const resource of GROUP.toReversed()) cluster.crash(resource);
+  runOn(cluster, 'node-2');
+  cluster.runFor(30_000);
+  const expectedOn = (node: string) => cluster.host(node).agents?.monitors.map((each) => each.expectedExitCode);
+  expect([expectedOn('node-1'), expectedOn('node-2')]).toEqual([GROUP.map(() => 7), GROUP.map(() => 0)]);
+  perform(cluster, handover(document()));
+  expect([expectedOn('node-1'), expectedOn('node-2')]).toEqual([[], GROUP.map(() => 0)]);
+});
+
 it('refuses every command that would act, and an edit that ends or begins observing', () => {
   const cluster = observer();
   const commands: readonly ClusterCommand[] = [

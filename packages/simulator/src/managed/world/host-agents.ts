@@ -294,6 +294,10 @@ export class HostAgents {
     this.#ports.queue.after(FIRST_MONITOR_MS, look);
   }
 
+  get monitors(): readonly OperationInFlight[] {
+    return [...this.#recurring.values()].map(({ operation }) => operation);
+  }
+
   cancelRecurring(resource: string, operation: string, intervalMs: number): void {
     this.#recurring.delete(`${resource}/${operation}/${intervalMs}`);
   }

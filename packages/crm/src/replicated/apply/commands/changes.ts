@@ -48,6 +48,7 @@ import {
 import { featureLevelRefusal } from '../feature-level.ts';
 import { applyToInstances, retryRetired } from '../instances/configuration-changes.ts';
 import { migrationRefusal } from '../instances/migrations.ts';
+import { endStoppedMonitors } from '../instances/observer-monitors.ts';
 import { passOnRecords } from '../instances/retirement.ts';
 import { unknownNode } from '../names.ts';
 import { configureArbitration } from '../nodes/arbitration.ts';
@@ -450,7 +451,10 @@ function commit(context: ApplyContext, proposal: Proposal): void {
     dropUnconfiguredAttributes(state, after);
     updateDeviceRecords(state, before, after);
   }
-  if (before?.observing && !after.observing) inheritAccess(context, after);
+  if (before?.observing && !after.observing) {
+    inheritAccess(context, after);
+    endStoppedMonitors(context);
+  }
   if (before) applyToInstances(state, before, after, held);
   unsettle(state);
   writeTrigger(state, context.writer, () => ({

@@ -30,6 +30,7 @@ import { isLaunchFailure, recordLaunchFailure } from './launch-failures.ts';
 import { receptionOf } from './migrations.ts';
 import { setMove } from './moves.ts';
 import { findMultipleActive, type MultipleActive, reportMultipleActive } from './multiple-active.ts';
+import { endForgottenMonitor } from './observer-monitors.ts';
 import {
   type Blame,
   beginOperation,
@@ -136,7 +137,10 @@ export function applyReport(context: ApplyContext, report: Report): void {
   const inFlight = instance?.pending.find(({ operationId }) => operationId === report.operationId);
   const before = instance?.history.find(({ id }) => id === report.operationId);
   // The monitor has been canceled since, so its result is out of date.
-  if (!instance || (!inFlight && !before)) return;
+  if (!instance || (!inFlight && !before)) {
+    if (context.configuration?.observing) endForgottenMonitor(context, instance, report);
+    return;
+  }
   instance.pending = instance.pending.filter((other) => other !== inFlight);
   recordResult(state, report.operationId);
   if (status === 'not-launched' || status === 'not-installed') {
