@@ -87,6 +87,11 @@ export const recover: Command = {
     }
     const { terminal, program } = context;
     const recovery: Recovery = await context.api().recovery();
+    if ((await context.api().status()).observing)
+      return showResult(context, recovery, [
+        'Nyx only observes the resources. Check their recovery in Pacemaker: crm_mon -1',
+        `If a handover was interrupted and a node has died, run: ${program} adopt --undo`,
+      ]);
     return showResult(context, recovery, recoveryLines(recovery, program, terminal));
   },
 };

@@ -60,9 +60,15 @@ async function carryOverClaims(handover: Handover): Promise<void> {
   }
 }
 
-async function requireObserver({ api }: Handover): Promise<void> {
-  if ((await api.status()).observing?.mayEnd !== false)
-    refuseFor(['Nyx may have begun to manage the resources. Start Nyx on all nodes, or see: nyxctl recover']);
+/** An absent node may have completed the handover. If it never returns, only a confirmation rules that out. */
+async function requireObserver({ api, context: { program } }: Handover): Promise<void> {
+  if ((await api.status()).observing?.mayEnd === false) return;
+  const absent = (await api.recovery()).absent.map(({ name }) => name);
+  const lastResort = `Only if you have powered off ${listedInFull(absent)} instead, run "${program} recover --confirm=${absent.join(',')}" first`;
+  refuseFor([
+    'Nyx may have begun to manage the resources. Start Nyx on all nodes, and repeat the command',
+    ...(absent.length > 0 ? [lastResort] : []),
+  ]);
 }
 
 /**
