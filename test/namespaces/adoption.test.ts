@@ -60,6 +60,7 @@ mkdir -p /srv/page /srv/nyx
 echo "served by $(hostname)" >/srv/page/index.html
 echo 'server { listen 80 default_server; root /srv/nyx; }' >/etc/nginx/sites-available/default
 echo hacluster:${PASSWORD} | chpasswd
+printf '[Service]\nExecStart=sleep infinity\nRestart=always\n' >/etc/systemd/system/worker.service
 rm /etc/corosync/corosync.conf
 rm -f /etc/init.d/pcsd /etc/init.d/corosync /etc/init.d/pacemaker
 echo PCSD_WORKER_COUNT=1 >>/etc/default/pcsd
@@ -78,6 +79,7 @@ const RESOURCES = [
   `resource create address ocf:heartbeat:IPaddr2 ip=${SERVICE_ADDRESS} cidr_netmask=24 --group site`,
   'resource create page ocf:heartbeat:nginx op monitor interval=10s timeout=30s --group site',
   'resource create message ocf:pacemaker:Dummy fake=first passwd=first --group site',
+  'resource create worker systemd:worker op monitor interval=1h',
   'constraint colocation add site with Promoted data-clone',
   'constraint order promote data-clone then start site',
 ];
@@ -143,13 +145,17 @@ describe.skipIf(!canMakeNodes || reason !== null)('the migration guide', { timeo
   async function expectControlBy(manager: 'Nyx' | 'Pacemaker'): Promise<void> {
     const { first } = site();
     const isNyx = manager === 'Nyx';
-    expect((await statusOn(first))?.resources.map(({ managed }) => managed)).toEqual(Array(5).fill(isNyx));
+    expect((await statusOn(first))?.resources.map(({ managed }) => managed)).toEqual(Array(6).fill(isNyx));
     const units = isNyx
       ? 'inactive inactive inactive disabled disabled disabled'
       : 'active active active enabled enabled enabled';
     expect(await onBoth(UNITS)).toEqual([units, units]);
     await first.until(`curl -fsSk https://nyx-secondary:${isNyx ? 2224 : 2225}/healthz`);
     for (const host of site().hosts) await untilPriority(host, isNyx);
+    for (const host of site().hosts)
+      await host.until(
+        `! systemctl is-active worker || test ${isNyx ? '' : '!'} -e /run/systemd/system/worker.service.d/50-nyx.conf`,
+      );
     await untilStatus(first, 'no unfinished handover', ({ verdict }) =>
       verdict.problems.every(({ code }) => code !== UNFINISHED),
     );
@@ -183,6 +189,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the migration guide', { timeo
       expect(stdout).toMatch(/nyxctl\s+adopt/);
       expect(stdout).not.toMatch(/is-managed|disable --now/);
     }
+    expect(await first.must('nyxctl recover')).toContain('only observes');
     expect(await second.must(pages.take('nyxctl import --details'))).toContain('\nChanged\n');
     await second.must(
       `cd /tmp && ${pages.take('nyxctl import --beside')} && cmp nyx-import/nyx.yaml /etc/nyx/nyx.yaml`,

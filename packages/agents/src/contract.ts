@@ -127,6 +127,8 @@ export interface OperationRequest {
    * built-in agent, was cut off: it ends as `cancelled` once its last command has exited. Needs no values of secrets.
    */
   readonly isInherited?: boolean;
+  /** Pacemaker manages the resource, so a monitor must not put a systemd unit under Nyx's control. */
+  readonly isObserved?: boolean;
   /** The local node. */
   readonly node: { readonly name: string; readonly id: number };
   readonly clone?: CloneContext;

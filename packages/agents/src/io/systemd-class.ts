@@ -179,8 +179,9 @@ export class SystemdClass implements ResourceAgentClass {
     const exitCode = monitorExitCode(state);
     if (exitCode === OCF_EXIT.success) {
       // A recurring monitor also installs Nyx's systemd drop-in file, because the unit may have been running before the
-      // cluster began to manage it.
-      if (!isProbe) await units.take(unit, state);
+      // cluster began to manage it. An observer removes the file, which a rollback to Pacemaker leaves behind.
+      if (request.isObserved) await units.release(unit);
+      else if (!isProbe) await units.take(unit, state);
       return SUCCESS;
     }
     const parts = shouldRun ? [] : await units.query((lookup) => leftoverParts(state, lookup));

@@ -106,6 +106,10 @@ export class AgentRunner {
     return this.#resources.refreshSecrets();
   }
 
+  setObserving(isObserving: boolean): void {
+    this.#resources.setObserving(isObserving);
+  }
+
   async #fence(work: Extract<AgentWork, { type: 'fence' }>): Promise<void> {
     this.#feed({ type: 'fence-ended', run: work.run, target: work.target, ...(await this.#fenceRuns.run(work)) });
   }

@@ -292,6 +292,7 @@ class Manager implements RunningManager {
     if (effects.statusChanged || effects.agents.length > 0) this.#session.tellOccupied(this.#core.mayRunSomething());
     for (const work of effects.witness) this.#witness.carryOut(work);
     for (const work of effects.agents) this.#services.noteWork(work, this.#options.clock.nowMs());
+    this.#agents.setObserving(this.#core.configuration?.observing !== undefined);
     for (const work of effects.agents) this.#agents.carryOut(work);
     for (const { id, incarnation } of effects.fenced) void this.#session.reportFenced(id, incarnation);
     for (const { id, incarnation } of effects.evicted) void this.#session.giveUp(id, incarnation);

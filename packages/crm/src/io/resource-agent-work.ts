@@ -41,6 +41,7 @@ export class ResourceAgentRunner {
   readonly #metadataReads = new Map<string, Promise<void>>();
   /** The last recurring operation with secrets that was scheduled, by resource, action and interval. */
   readonly #withSecrets = new Map<string, OperationInFlight>();
+  #isObserving = false;
 
   constructor(ports: ResourceAgentPorts, node: OperationRequest['node'], feed: (input: InputBody) => void, log: Log) {
     this.#ports = ports;
@@ -94,6 +95,14 @@ export class ResourceAgentRunner {
       const request = await this.#requestOf(operation).catch(() => null);
       if (request !== null) this.#ports.executor.updateRecurring(request);
     }
+  }
+
+  /** Runs the monitors again at a handover or a rollback, so that they take or release their systemd units at once. */
+  setObserving(isObserving: boolean): void {
+    if (isObserving === this.#isObserving) return;
+    this.#isObserving = isObserving;
+    const { executor } = this.#ports;
+    for (const request of executor.recurring()) executor.scheduleRecurring({ ...request, isObserved: isObserving });
   }
 
   async #execute(operation: OperationInFlight, more: Partial<OperationRequest> = {}): Promise<void> {
@@ -178,6 +187,7 @@ export class ResourceAgentRunner {
       ...(operation.clone === null ? {} : { clone: operation.clone }),
       ...notifyOf(operation),
       ...(replica && { replica }),
+      ...(this.#isObserving && { isObserved: true }),
     };
   }
 
