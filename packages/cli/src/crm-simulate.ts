@@ -75,6 +75,8 @@ interface Failure {
 function problemOf({ code, signal, path, stdout = '' }: Failure, program: string): string {
   if (code === 'ENOENT' && path === program)
     return `${program} is not installed. Repeat the import on a host with Pacemaker 2.1 or later.`;
+  if (signal === 'SIGABRT')
+    return 'crm_simulate crashed, as it does if a newer Pacemaker wrote the CIB. In that case, repeat the import on a node of that cluster.';
   const meaning = /<status code="\d+" message="([^"]*)"/.exec(stdout)?.[1];
   return `crm_simulate failed (${meaning ?? code ?? signal}). It must belong to Pacemaker 2.1 or later. For details, run it on the CIB: crm_simulate --simulate --xml-file FILE`;
 }

@@ -105,6 +105,13 @@ describe.skipIf(!existsSync('/usr/sbin/crm_simulate'))('with crm_simulate', () =
     expect(report).not.toMatch(/simulated cases|not compared/);
   });
 
+  it('names the cause if the CIB comes from a newer Pacemaker', async () => {
+    const program = programThat(
+      `sed 's/<cib /&crm_feature_set="9.0.0" /' >newer.xml; exec /usr/sbin/crm_simulate "$@" <newer.xml`,
+    );
+    expect(await reportOf({ program })).toContain('newer Pacemaker');
+  });
+
   it('compares nothing if Pacemaker rejects the CIB', async () => {
     const report = await reportOf({ resources: APP.replace('<primitive', '<primitive color="red"') });
     expect(report).toContain('Placement was not compared with Pacemaker\n  crm_simulate failed');

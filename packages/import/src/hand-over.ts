@@ -103,10 +103,21 @@ function placeDifferences(
       return running === 'nowhere' ? [] : [`Pacemaker runs ${id} on ${running}, but Nyx has no such resource`];
     }
     const other = listed(seen.flatMap(({ activeOn }) => activeOn).sort());
-    return running === other
-      ? []
-      : [`${id} runs ${placed(running)} according to Pacemaker, but ${placed(other)} according to Nyx`];
+    if (running === other) return [];
+    return [
+      `${id} runs ${placed(running)} according to Pacemaker, but ${placed(other)} according to Nyx`,
+      ...initScriptAdvice(seen[0]?.agent ?? ''),
+    ];
   });
+}
+
+/** Under Pacemaker, systemd answers for a Debian init script, so a wrong `status` has gone unnoticed (decision 0128). */
+function initScriptAdvice(agent: string): readonly string[] {
+  const script = /^lsb:(.+)/.exec(agent)?.[1];
+  if (script === undefined) return [];
+  return [
+    `If "SYSTEMCTL_SKIP_REDIRECT=1 /etc/init.d/${script} status" does not exit with 0 exactly where the service runs, fix the script or use systemd:${script}`,
+  ];
 }
 
 const placed = (nodes: string): string => (nodes === 'nowhere' ? nodes : `on ${nodes}`);

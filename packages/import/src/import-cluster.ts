@@ -113,7 +113,7 @@ export function importCluster(input: ImportInput): ImportedCluster {
     lacksCorosync,
     secrets: converted.secrets,
     account,
-    risks: [...risksOf(zoned, conf, input.host), ...resourceRisks(model, zoned)],
+    risks: [...risksOf(zoned, conf, input.host), ...resourceRisks(model, zoned, beside)],
     unprobed: unprobedServices(zoned),
     retried: placedPrimitives(zoned).flatMap((each) => (allowsRetry(zoned, each) ? each.primitive.id : [])),
     timeZone,

@@ -83,17 +83,24 @@ const RECIPE_WARNINGS: readonly RecipeWarning[] = [
   },
 ];
 
-export const resourceRisks = (model: ClusterModel, configuration: ClusterConfiguration): readonly Risk[] => [
-  ...leftoverMoves(model),
+/** `isBeside`: a handover will import the configuration again, so a change in Pacemaker still reaches Nyx. */
+export const resourceRisks = (
+  model: ClusterModel,
+  configuration: ClusterConfiguration,
+  isBeside: boolean,
+): readonly Risk[] => [
+  ...leftoverMoves(model, isBeside),
   ...unmonitoredPromotions(configuration),
   ...RECIPE_WARNINGS.flatMap((warning) => recipeRisks(configuration, warning)),
 ];
 
-function leftoverMoves({ constraints }: ClusterModel): readonly Risk[] {
+function leftoverMoves({ constraints }: ClusterModel, isBeside: boolean): readonly Risk[] {
   const ids = constraints.locations.map(({ id }) => id).filter(isLeftByMove);
   if (ids.length === 0) return [];
   const message = `A Pacemaker move or ban left ${listedInFull(ids)} behind, which can prevent a move or failover.`;
-  const remedy = `If that is not intended and the resource may move now, run: pcs constraint remove ${ids.join(' ')}`;
+  const remedy = isBeside
+    ? `If that is not intended and the resource may move now, run before the handover: pcs constraint remove ${ids.join(' ')}`
+    : 'If that is not intended, delete each constraint from nyx.yaml whose comment has such a name.';
   return [{ kind: 'leftover-move', message, remedy }];
 }
 

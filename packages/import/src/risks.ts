@@ -58,8 +58,9 @@ const drbdRisks = (configuration: ClusterConfiguration, host?: HostFindings): re
       policy === undefined
         ? `The fencing policy of the DRBD resource ${name} is unknown here. Unless it is resource-and-stonith, a failover can lose writes.`
         : `The DRBD resource ${name} has the fencing policy ${policy}, so a failover right after a replication failure can lose writes.`;
-    const remedy =
-      'Once the cluster has fencing, use "fencing resource-and-stonith;" in the DRBD configuration of every host.';
+    const remedy = configuration.fencing.enabled
+      ? 'Use "fencing resource-and-stonith;" in the DRBD configuration of every host.'
+      : 'Once the cluster has fencing, use "fencing resource-and-stonith;" in the DRBD configuration of every host.';
     return [{ kind: 'drbd-policy', message, remedy }];
   });
 

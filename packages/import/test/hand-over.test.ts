@@ -77,6 +77,12 @@ describe('a handover', () => {
     expect(handOverObstacles({ ...SAME, to: 'Pacemaker', cib })).toEqual([]);
   });
 
+  it("is refused if an init script's status succeeds everywhere, and names that cause", () => {
+    const { nodes, resources } = statusWith(['alpha', 'beta']);
+    const status = { nodes, resources: resources.map((each) => ({ ...each, agent: 'lsb:web' })) };
+    expect(handOverObstacles({ ...SAME, status }).at(-1)).toMatch(/init\.d\/web status.*systemd:web/);
+  });
+
   it.each<readonly [string, Partial<HandOverInput>, string]>([
     [
       'Nyx sees the resource on another node',

@@ -70,12 +70,16 @@ it.each([
 });
 
 it('a constraint that a move left behind is named, and `why` suggests its removal instead of another move', () => {
-  const { risks, document, configuration } = imported({
+  const cluster = {
     options: UNFENCED,
     resources: primitive('web', 'lsb:web'),
     constraints: '<rsc_location id="cli-prefer-web" rsc="web" role="Started" node="beta" score="INFINITY"/>',
-  });
-  expect(risks.at(-1)?.remedy).toContain('pcs constraint remove cli-prefer-web');
+  };
+  const { risks, document, configuration } = imported(cluster);
+  expect(risks.at(-1)?.remedy).toContain('from nyx.yaml');
+  expect(importedWith(cluster, { beside: true }).risks.at(-1)?.remedy).toContain(
+    'pcs constraint remove cli-prefer-web',
+  );
   expect(document).toMatch(/# .*cli-prefer-web.*\n.*locate: web/);
   const { model } = settle(assumedModel(configuration, NOW_MS));
   expect(whyNot(model, 'web', 'alpha').suggestion).toMatchObject({

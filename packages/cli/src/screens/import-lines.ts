@@ -97,7 +97,7 @@ const fileLines = (directory: string, secrets: number, isBlocked: boolean): read
   `Written to ${directory}: nyx.yaml, report.txt${secrets > 0 ? ', secrets/' : ''}.`,
   isBlocked
     ? 'Next: fix what blocks the import, then repeat it with a new --out directory.'
-    : `Next, on a host that is not a Nyx node yet: nyxctl key generate && cp -r ${directory}/. /etc/nyx && nyxctl config check`,
+    : `Next: check that the addresses and fence devices in nyx.yaml belong to the hosts that will run Nyx. Then, on a host that is not a Nyx node yet: nyxctl key generate && cp -r ${directory}/. /etc/nyx && nyxctl config check`,
 ];
 
 function comparisonLines({ count, differences, problem }: FailureComparison, isBlocked: boolean): readonly string[] {
