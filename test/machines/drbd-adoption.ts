@@ -55,8 +55,12 @@ async function checkSiteHandlers([first, second]: Pair<Guest>): Promise<void> {
   report('an unknown handler needs consent', unknown.stderr.includes('--keep-drbd-handlers'), unknown.stderr);
   await second.write('/usr/local/sbin/wrapper', '#!/bin/sh\nexec /usr/lib/drbd/crm-fence-peer.sh\n', '755');
   await setHandler(second, '/usr/local/sbin/wrapper');
+  const version = (await statusOf(first))?.configuration.version;
+  await first.must('crm_resource --resource page --meta --set-parameter priority --parameter-value 1');
   const { status, stderr } = await first.run(`${ADOPT} --keep-drbd-handlers`);
-  const isUntouched = await succeeds(first, 'test ! -e /var/lib/nyx/handover');
+  const isUntouched =
+    (await succeeds(first, 'test ! -e /var/lib/nyx/handover')) &&
+    (await statusOf(first))?.configuration.version === version;
   report("a wrapper of Pacemaker's handler is refused before any change", status === 4 && isUntouched, stderr);
   // The scenes depend on this edit.
   await setHandler(second, /fence-peer\s+"(.*)"/.exec(stderr)?.[1] ?? '');

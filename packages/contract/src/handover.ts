@@ -5,7 +5,7 @@ import { Closed, Nullable } from './schema-vocabulary.ts';
 /** The process group of the running `nyxctl adopt` commands. */
 export const HANDOVER_LOCK = 'nyx.handover-lock';
 
-/** A request names only a step. Each host derives the units, files and contents itself. */
+/** Each host derives the units, files and contents that a step changes itself. */
 export const HostStepRequest = Closed({
   step: Type.Enum([
     'inspect',
@@ -19,8 +19,14 @@ export const HostStepRequest = Closed({
     'restore-files',
     'end-undo',
   ]),
+  volumes: Type.Optional(
+    Type.Array(Type.String(), {
+      description: 'The DRBD resources that `inspect` reports instead of the configured ones.',
+    }),
+  ),
 });
-export type HostStep = Static<typeof HostStepRequest>['step'];
+export type HostStepRequest = Static<typeof HostStepRequest>;
+export type HostStep = HostStepRequest['step'];
 
 const list = (description: string) => Type.Array(Type.String(), { description });
 

@@ -371,7 +371,7 @@ const failoverTestCalls = (
 /** These work only on the local socket. */
 export interface HandoverCalls {
   /** Rejects if the step fails on a host. A node that does not answer is missing from the result. */
-  step(step: HostStep): Promise<HostStepResults>;
+  step(step: HostStep, volumes?: readonly string[]): Promise<HostStepResults>;
   plan(document: string, base: number): Promise<ConfigurationPlan>;
   claim(resource: string, node: string): Promise<CommandAnswer>;
   /** Applies a configuration that ends or begins observing. */
@@ -385,7 +385,7 @@ function handoverCalls(transport: Transport, change: Change): HandoverCalls {
   const post = <Answer>(path: string, body: unknown): Promise<Answer> =>
     transport.request('POST', path, { body, timeoutMs: HOST_STEP_TIMEOUT_MS }) as Promise<Answer>;
   return {
-    step: (step) => listIn('nodes', post('/api/v1/handover/steps', { step })),
+    step: (step, volumes) => listIn('nodes', post('/api/v1/handover/steps', { step, volumes })),
     plan: (document, base) => post('/api/v1/handover/plan', { document, base }),
     claim: (resource, node) => change('/api/v1/handover/claims', { resource, node }, null),
     apply: (document, base, wait) => change('/api/v1/handover', { document, base }, wait),

@@ -1,5 +1,5 @@
 /** Routes under `handover`, with which `nyxctl adopt` moves the resources between Pacemaker and Nyx. */
-import { type HostStep, HostStepRequest, HostStepResults } from '@nyx/contract';
+import { HostStepRequest, HostStepResults } from '@nyx/contract';
 import { joinSentences, listed, NyxError, t, withPeriod } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { CONFIGURATION_BYTES_MAX } from '../http/messages.ts';
@@ -12,21 +12,23 @@ const COMMON = { tags: ['configuration'], description: 'Only for `nyxctl adopt`,
 const Change = Type.Object({ document: Type.String(), base: Type.Integer({ minimum: 0 }) }, closed);
 const HANDOVER = { origin: 'nyxctl adopt', isHandover: true } as const;
 
-async function runStep({ service, askHosts }: RouteOptions, step: HostStep): Promise<HostStepResults> {
-  const answers = await askHosts?.(step);
+async function runStep({ service, askHosts }: RouteOptions, request: HostStepRequest): Promise<HostStepResults> {
+  const answers = await askHosts?.(request);
   const results = service.status().nodes.flatMap(({ id, name: node }) => {
     const answer = answers?.get(id);
     return answer ? [{ node, ...answer }] : [];
   });
   const errors = results.flatMap(({ node, error }) =>
-    error === null ? [] : withPeriod(t`The step ${step} failed on ${node}: ${error}`),
+    error === null ? [] : withPeriod(t`The step ${request.step} failed on ${node}: ${error}`),
   );
   if (errors.length > 0) throw new NyxError('NYX_CLUSTER_HANDOVER_REFUSED', joinSentences(errors));
   return results.map(({ error: _, ...result }) => result);
 }
 
 async function requirePassivePacemaker(options: RouteOptions): Promise<void> {
-  const passive = (await runStep(options, 'inspect')).filter(({ state }) => state && state.pacemaker !== 'managing');
+  const passive = (await runStep(options, { step: 'inspect' })).filter(
+    ({ state }) => state && state.pacemaker !== 'managing',
+  );
   const others = options.service.status().nodes.filter(({ name }) => !passive.some(({ node }) => node === name));
   if (others.length === 0) return;
   const nodes = listed(others.map(({ name }) => name));
@@ -52,7 +54,7 @@ export const handoverRoutes: RoutePlugin = async (app, options) => {
         response: { 200: Type.Object({ nodes: HostStepResults }) },
       },
     },
-    async ({ body }) => ({ nodes: await runStep(options, body.step) }),
+    async ({ body }) => ({ nodes: await runStep(options, body) }),
   );
 
   app.post(

@@ -7,7 +7,7 @@ import type {
   ClusterService,
   Doctor,
   Equipment,
-  HostStep,
+  HostStepRequest,
   HostStepResult,
   NodeAuditRecords,
   Registry,
@@ -35,7 +35,7 @@ export interface RouteOptions {
   /** Returns the agent logs of the nodes that answer in time, by node ID. Never rejects. */
   readonly askResourceLogs?: (question: ResourceLogQuestion) => Promise<ReadonlyMap<number, ResourceLogPart>>;
   /** Runs a step of a handover on all hosts, and returns the results that arrive in time, by node ID. Never rejects. */
-  readonly askHosts?: (step: HostStep) => Promise<ReadonlyMap<number, HostStepResult>>;
+  readonly askHosts?: (request: HostStepRequest) => Promise<ReadonlyMap<number, HostStepResult>>;
   /** Returns the archive of a support bundle for the last `hours`. Rejects with `NYX_API_REPORT_FAILED`. */
   readonly createReport?: (hours: number) => Promise<Readable>;
   readonly doctor: Doctor;

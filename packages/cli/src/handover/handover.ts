@@ -95,24 +95,32 @@ export async function untilClear(
   }
 }
 
-export async function currentConfiguration({ api }: Handover) {
-  const { document, version } = await api.configuration();
+export function readDocument(document: string) {
   const read = readConfiguration(document, ORIGIN);
   if (!read.ok) throw refusal(read.errors.map(({ message }) => message));
-  return { document, version, configuration: read.configuration, disks: replicatedDisks(read.configuration) };
+  return { configuration: read.configuration, disks: replicatedDisks(read.configuration) };
+}
+
+export async function currentConfiguration({ api }: Handover) {
+  const { document, version } = await api.configuration();
+  return { document, version, ...readDocument(document) };
 }
 
 /** Runs a step on the hosts that can be reached, and names the others. */
-export async function onHosts({ api }: Handover, step: HostStep) {
-  const results = await api.handover.step(step);
+export async function onHosts({ api }: Handover, step: HostStep, volumes?: readonly string[]) {
+  const results = await api.handover.step(step, volumes);
   const absent = (await api.nodes())
     .map(({ name }) => name)
     .filter((name) => !results.some(({ node }) => node === name));
   return { hosts: results.flatMap(({ node, state }): Host[] => (state ? [{ node, ...state }] : [])), absent };
 }
 
-export async function onAllHosts(handover: Handover, step: HostStep): Promise<readonly Host[]> {
-  const { hosts, absent } = await onHosts(handover, step);
+export async function onAllHosts(
+  handover: Handover,
+  step: HostStep,
+  volumes?: readonly string[],
+): Promise<readonly Host[]> {
+  const { hosts, absent } = await onHosts(handover, step, volumes);
   if (absent.length > 0) refuseFor([`Nyx does not answer on ${listed(absent)}`]);
   return hosts;
 }

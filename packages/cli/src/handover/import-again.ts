@@ -12,6 +12,7 @@ import { readTimeZone } from '../pacemaker-time-zone.ts';
 import { differenceLines } from '../screens/document-difference.ts';
 import { riskLines } from '../screens/import-lines.ts';
 import { currentConfiguration, type Handover, ORIGIN, promptOf, refuseFor } from './handover.ts';
+import { checkHandlers } from './remaining-handlers.ts';
 
 export async function importRunning({ options }: Handover, current: ClusterConfiguration, carriesDrbdBans: boolean) {
   const source = { cib: await readRunningCib(), corosync: readInputFile(COROSYNC_CONF) };
@@ -38,12 +39,14 @@ async function changesInPacemaker(handover: Handover, carriesDrbdBans: boolean) 
     const stored = await readFile(join(SECRETS_DIRECTORY, name), 'utf8').catch(() => null);
     if (value !== undefined && value.trimEnd() !== stored?.trimEnd()) secrets.set(name, value);
   }
-  // The operator may have added a fence device to Nyx alone.
-  const risks = imported.risks.filter(({ kind }) => kind !== 'unfenced' || !current.configuration.fencing.enabled);
+  // The operator may have added a fence device to Nyx alone. With fencing, the handover offers DRBD's policy itself.
+  const risks = imported.risks.filter(
+    ({ kind }) => (kind !== 'unfenced' && kind !== 'drbd-policy') || !current.configuration.fencing.enabled,
+  );
   return { ...merged, current, secrets, risks };
 }
 
-/** Shows and applies the changes. That affects no resource, because Nyx still only observes. */
+/** Shows and applies the changes, unless a DRBD handler blocks the handover. That affects no resource, because Nyx still only observes. */
 export async function importAgain(handover: Handover, carriesDrbdBans: boolean): Promise<void> {
   const {
     context: { terminal },
@@ -52,6 +55,7 @@ export async function importAgain(handover: Handover, carriesDrbdBans: boolean):
     timeoutMs,
   } = handover;
   const { current, document, changed, conflicts, secrets, risks } = await changesInPacemaker(handover, carriesDrbdBans);
+  await checkHandlers(handover, document);
   const isChanged = changed.length + secrets.size > 0;
   const lines = [
     `Pacemaker's configuration has ${isChanged ? 'changed since the import:' : 'not changed since the import.'}`,

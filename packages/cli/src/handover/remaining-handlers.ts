@@ -1,6 +1,6 @@
 /** Keeps a handover from leaving a DRBD handler with which a failover would fail (decision 0129). */
 import { listedInFull } from '@nyx/foundation';
-import { type Handover, type Host, promptOf, refuseFor } from './handover.ts';
+import { type Handover, type Host, onAllHosts, promptOf, readDocument, refuseFor } from './handover.ts';
 
 type Handler = Host['handlers'][number];
 
@@ -32,7 +32,7 @@ export const refusePacemakerHandlers = (hosts: readonly Host[]): void =>
   );
 
 /** `--yes` is no consent, because a script passes it without knowing of the handler. */
-export async function confirmUnknownHandlers(handover: Handover, hosts: readonly Host[]): Promise<void> {
+async function confirmUnknownHandlers(handover: Handover, hosts: readonly Host[]): Promise<void> {
   const doubts = byNodes(hosts, ({ handlers, manualVolumes }) => [
     ...handlers.map((each) => `Nyx cannot tell whether ${describe(each)} works without Pacemaker`),
     ...manualVolumes.map(
@@ -46,4 +46,12 @@ export async function confirmUnknownHandlers(handover: Handover, hosts: readonly
   if (!isAccepted && !ask) refuseFor([...risks, 'If the handlers work without Pacemaker, add --keep-drbd-handlers']);
   for (const risk of risks) handover.context.terminal.print(`${risk}.`);
   if (!isAccepted && !(await ask?.('Keep these handlers?'))) refuseFor(['The handlers were not accepted']);
+}
+
+/** Checks the handlers of the volumes in `document`, which need not be applied yet. Changes nothing. */
+export async function checkHandlers(handover: Handover, document: string): Promise<void> {
+  const volumes = readDocument(document).disks.map(({ name }) => name);
+  const hosts = await onAllHosts(handover, 'inspect', volumes);
+  refusePacemakerHandlers(hosts);
+  await confirmUnknownHandlers(handover, hosts);
 }

@@ -28,7 +28,7 @@ import {
   untilClear,
 } from './handover.ts';
 import { importAgain, refuseLaterChanges } from './import-again.ts';
-import { confirmUnknownHandlers, refusePacemakerHandlers } from './remaining-handlers.ts';
+import { checkHandlers, refusePacemakerHandlers } from './remaining-handlers.ts';
 
 const SAVED_CIB = '/var/lib/pacemaker/cib/cib.xml';
 
@@ -46,11 +46,12 @@ async function checkCluster(handover: Handover, hosts: readonly Host[]): Promise
   await untilClear(handover, timeoutMs, async () =>
     (await api.status()).settled ? [] : ['Nyx has not finished probing the resources'],
   );
-  if (isPacemakerGone(hosts))
+  if (isPacemakerGone(hosts)) {
+    await checkHandlers(handover, (await api.configuration()).document);
     context.terminal.print(
       'Pacemaker is stopped on all nodes. Nyx keeps the last import, and will start any stopped resources.',
     );
-  else {
+  } else {
     refuseFor(
       hosts.flatMap(({ node, pacemaker }) => (pacemaker === 'stopped' ? `Pacemaker is not running on ${node}` : [])),
     );
@@ -263,7 +264,6 @@ export async function takeOver(handover: Handover): Promise<ExitCode> {
   // The new import may have added a volume.
   const hosts = isObserving ? await onAllHosts(handover, 'inspect') : found;
   refusePacemakerHandlers(hosts);
-  if (isObserving) await confirmUnknownHandlers(handover, hosts);
   const [files, weak, units] = [allOf(hosts, 'filesToEdit'), allOf(hosts, 'weakVolumes'), allOf(hosts, 'units')];
   const setsFencing = await wantsDrbdFencing(handover, hosts);
   const steps = [

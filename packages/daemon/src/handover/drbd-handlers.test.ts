@@ -11,6 +11,7 @@ const SCRIPTS = {
   wrapper: `logger lost\nexec ${STOCK}`,
   outer: 'exec SITE/wrapper',
   ban: '/usr/sbin/cibadmin --create',
+  quoted: 'tool="/usr/sbin/cibadmin"\n"$tool" --create',
   own: `# This replaces ${STOCK}.\nSITE/own </dev/zero`,
   either: `pidof pacemakerd && exec ${STOCK}\nexec ${NYX_HANDLER} r0`,
 };
@@ -20,6 +21,7 @@ it.each([
   ['a wrapper needs Pacemaker', 'fence-peer SITE/wrapper', [FENCE]],
   ['so does the wrapper of a wrapper', 'outdate-peer "timeout 60 SITE/outer"', [FENCE]],
   ['so does a script that edits the CIB', 'fence-peer SITE/ban', ['cibadmin']],
+  ['also through a variable', 'fence-peer SITE/quoted', ['cibadmin']],
   ['so does a chain', `after-resync-target "SITE/own; /usr/lib/drbd/${UNFENCE}"`, [UNFENCE]],
   ['a comment proves nothing', 'fence-peer SITE/own', [null]],
   ['a binary cannot be judged', 'fence-peer /bin/true', [null]],

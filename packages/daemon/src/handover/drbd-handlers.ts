@@ -21,7 +21,7 @@ const ABSOLUTE_PATH = /(?<![\w./})])\/[\w./+-]+/g;
 const STOCK_HANDLER = new RegExp(PACEMAKER_DRBD_HANDLERS.join('|').replaceAll('.', '\\.'));
 /** Nyx's programs of the same names are not on a handler's search path. */
 const PACEMAKER_PROGRAM =
-  /(?<![\w.-]|\/run\/nyx\/programs\/)(cibadmin|crmadmin|crm_(attribute|master|mon|node|resource)|stonith_admin|pcs|crm)(?=\s)/;
+  /(?<![\w.-]|\/run\/nyx\/programs\/)((cibadmin|crmadmin|crm_(attribute|master|mon|node|resource)|stonith_admin)(?![\w./-])|(pcs|crm)(?=\s))/;
 
 export async function readDrbdFiles(configuration: ClusterConfiguration): Promise<DrbdFiles> {
   const ownFiles = placedPrimitives(configuration).flatMap(({ primitive: { agent, parameters } }) =>

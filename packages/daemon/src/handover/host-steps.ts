@@ -133,24 +133,24 @@ export class HostSteps {
     return record !== null && (this.#isObserving || !record.isFinished);
   }
 
-  async inspect(): Promise<HostState> {
+  async inspect(volumes = this.#volumes): Promise<HostState> {
     const [record, { enabled, active }, files] = await Promise.all([
       this.#read(),
       readUnits(),
       readDrbdFiles(this.#configuration),
     ]);
     const restored = record ? await this.#restored(record, files) : files;
-    const edited = this.#volumes.reduce(withNyxHandler, files);
+    const edited = volumes.reduce(withNyxHandler, files);
     return {
       ...(await readPacemaker()),
       begun: record !== null,
       pacemakerInstalled: existsSync(PACEMAKERD),
       units: [...new Set([...active, ...enabled])],
       filesToEdit: changedPaths(files, edited),
-      handlers: await doubtfulHandlers(edited, this.#volumes),
+      handlers: await doubtfulHandlers(edited, volumes),
       stockHandler: `/usr/lib/drbd/crm-fence-peer${(await isDrbd8()) ? '' : '.9'}.sh`,
-      weakVolumes: this.#weakVolumes(files),
-      manualVolumes: this.#volumes.filter((name) => !isUnderstood(files, name)),
+      weakVolumes: this.#weakVolumes(files, volumes),
+      manualVolumes: volumes.filter((name) => !isUnderstood(files, name)),
       unrestorableFiles: [...restored].flatMap(([path, text]) =>
         text.replaceAll(/#.*/g, '').includes(NYX_HANDLER) ? path : [],
       ),
@@ -215,8 +215,8 @@ export class HostSteps {
     return join(this.#directory, path.slice(1).replaceAll('/', '+'));
   }
 
-  #weakVolumes(files: DrbdFiles): string[] {
-    return this.#volumes.filter((name) => changedPaths(files, withSafePolicy(files, name, 'net')).length > 0);
+  #weakVolumes(files: DrbdFiles, volumes = this.#volumes): string[] {
+    return volumes.filter((name) => changedPaths(files, withSafePolicy(files, name, 'net')).length > 0);
   }
 
   async #restored({ written }: UndoRecord, files: DrbdFiles): Promise<DrbdFiles> {

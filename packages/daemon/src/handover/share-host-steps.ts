@@ -2,7 +2,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { ClusterConfiguration } from '@nyx/config';
-import { HANDOVER_LOCK, type HostStep, HostStepRequest, HostStepResult, type NodeProblem } from '@nyx/contract';
+import { HANDOVER_LOCK, HostStepRequest, HostStepResult, type NodeProblem } from '@nyx/contract';
 import { defaultRemedy, type Log, printable, t } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
 import { GroupSurvey } from '@nyx/membership/survey';
@@ -68,12 +68,12 @@ export async function shareHostSteps(ring: RingClient, stateDirectory: string, m
   const checkAgain = (): void => void timer.refresh();
   const timer = setTimeout(() => reportProgress().then(checkAgain, checkAgain), CHECK_EVERY_MS).unref();
 
-  async function perform(step: HostStep, requestingNode: number): Promise<HostStepResult> {
+  async function perform({ step, volumes }: HostStepRequest, requestingNode: number): Promise<HostStepResult> {
     try {
       const configuration = manager.configuration();
       if (configuration === null) throw new Error('the node does not have the cluster state yet');
       const steps = new HostSteps(stateDirectory, configuration);
-      if (step === 'inspect') return { error: null, state: await steps.inspect() };
+      if (step === 'inspect') return { error: null, state: await steps.inspect(volumes) };
       log.log('info', 'running a step of nyxctl adopt', { step, requestingNode });
       await steps.perform(step);
       if (step === 'begin') await untilPriorityRaised(ring);
@@ -91,11 +91,11 @@ export async function shareHostSteps(ring: RingClient, stateDirectory: string, m
     command: 'nyxctl adopt',
     question: HostStepRequest,
     answer: HostStepResult,
-    respond({ step }, node) {
-      last = last.then(() => perform(step, node));
+    respond(request, node) {
+      last = last.then(() => perform(request, node));
       return last;
     },
     log,
   });
-  return (step: HostStep) => survey.ask({ step }, ANSWER_LIMIT_MS);
+  return (request: HostStepRequest) => survey.ask(request, ANSWER_LIMIT_MS);
 }
