@@ -30,7 +30,8 @@ async function bootAlone(guest: Guest): Promise<void> {
   await eventually(
     'the status advises a recovery',
     async () =>
-      (await statusOf(guest))?.verdict.problems.some(({ nextStep }) => nextStep?.text.includes('nyxctl recover')) === true,
+      (await statusOf(guest))?.verdict.problems.some(({ nextStep }) => nextStep?.text.includes('nyxctl recover')) ===
+      true,
   );
 }
 

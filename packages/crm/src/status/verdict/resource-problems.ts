@@ -83,7 +83,10 @@ const OVERRIDE_PROBLEMS: Record<Override['kind'], (facts: HealthFacts, override:
   },
 };
 
-const editAdvice = (setting: string, caution?: string): Pick<ProblemDraft, 'nextStep' | 'needsChange'> => ({
+const editAdvice = (
+  setting: string,
+  caution: string | null = null,
+): Pick<ProblemDraft, 'nextStep' | 'needsChange'> => ({
   nextStep: nextStepOf(joinSentences([caution, t`To remove the setting ${setting}, run: nyxctl config edit`])),
   needsChange: true,
 });

@@ -28,7 +28,10 @@ export const withStepConditions = (facts: HealthFacts, problems: readonly Proble
       return { ...problem, nextStep: nextStepOf(joinSentences([first, text])) };
     }
     const fencing = hasCode(problem, 'NYX_CLUSTER_NODE_UNFIT') ? fencingStep(facts, problem, problems) : null;
-    return { ...problem, nextStep: nextStepOf(joinSentences([text, fencing?.text]), (fencing ?? nextStep).action) };
+    return {
+      ...problem,
+      nextStep: nextStepOf(joinSentences([text, fencing?.text ?? null]), (fencing ?? nextStep).action),
+    };
   });
 };
 
