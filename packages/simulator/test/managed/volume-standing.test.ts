@@ -130,6 +130,9 @@ it.each(ARBITERS)(
     expect(status()?.overrides).toMatchObject([{ kind: 'promotion', node: 'node-1' }]);
     answerTo(['node-1']);
     expect(status()?.overrides).toMatchObject([{ kind: 'promotion', node: 'node-2' }]);
+    expect(status()?.verdict.problems.map(({ summary }) => summary)).toContain(
+      'Only node-2 may be promoted for data, but its disk is outdated.',
+    );
   },
 );
 

@@ -70,12 +70,16 @@ const OVERRIDE_PROBLEMS: Record<Override['kind'], (facts: HealthFacts, override:
   promotion({ servicesWith, status, recoveryAdviceFor }, { node, resource, at }) {
     const copies = status.replicas.filter((copy) => copy.resource === resource);
     const isRunning = copies.some((copy) => copy.node === node);
+    // `--use-local-data` takes the claim before it forces the disk.
+    const isUnforced = copies.some((copy) => copy.node === node && copy.disk === 'Outdated');
     const recovery = recoveryAdviceFor(resource ?? '') ?? (isRunning ? null : t`Start the replica on ${node ?? ''}.`);
     return {
       kind: 'data',
       identity: [resource, at],
       state: 'no-redundancy',
-      summary: t`Only ${node ?? ''} has up-to-date data for ${resource ?? ''}.`,
+      summary: isUnforced
+        ? t`Only ${node ?? ''} may be promoted for ${resource ?? ''}, but its disk is outdated.`
+        : t`Only ${node ?? ''} has up-to-date data for ${resource ?? ''}.`,
       ...(recovery ? { nextStep: nextStepOf(recovery) } : redundancyAdvice(copies)),
       services: servicesWith([resource ?? '']),
       nodes: [node ?? ''],
