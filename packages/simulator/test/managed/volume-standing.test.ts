@@ -2,6 +2,7 @@
 import type { InputBody } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { ARBITERS, ReferenceCluster, referenceDocument } from '../../src/managed/matrix/reference-cluster.ts';
+import { parseFenceRun } from '../../src/managed/script/scripted-behavior.ts';
 import type { ManagedHost } from '../../src/managed/world/managed-host.ts';
 
 type Copy = Extract<InputBody, { type: 'copies' }>['copies'][number];
@@ -145,4 +146,32 @@ it('without fencing, the status names the last resort although the peer is only 
   killActive(run);
   perform(run, { type: 'unstandby', nodes: [run.idle.name] });
   expect(run.idle.manager?.core.status().verdict.problems[0]?.nextStep?.text).toMatch(/^Start node-1.*last resort/);
+});
+
+it('the choice of the local data outlasts the return of a host that was recovered more often', () => {
+  const run = new ReferenceCluster('bmc', 'node-1');
+  const { cluster, behavior, active, idle } = run;
+  const recover = (host: ManagedHost, peer: ManagedHost): void => {
+    cluster.boot(host);
+    run.runFor(20_000);
+    const request = run.ask({ type: 'recover', confirm: [peer.name] }, host.name);
+    run.runFor(5000);
+    expect(request.answer).toHaveProperty('acceptance');
+  };
+  for (const { name } of [active, idle]) {
+    behavior.devices.set(name, parseFenceRun(['fails']));
+    behavior.brokenDevices.add(name);
+  }
+  cluster.cutPower(idle, 'test action');
+  for (let boots = 0; boots < 2; boots++) {
+    recover(active, idle);
+    cluster.cutPower(active, 'test action');
+  }
+  recover(idle, active);
+  perform(run, { type: 'use-local-data', resources: ['data'], confirm: [active.name] });
+  cluster.cutPower(idle, 'the choice must be on its disk');
+  for (const host of [active, idle]) cluster.boot(host);
+  const diverged = () => idle.manager?.core.state.divergences.map(({ node }) => node) ?? [];
+  run.runUntil(() => diverged().length > 0, 'the histories have met');
+  expect(diverged()).toEqual([active.name]);
 });
