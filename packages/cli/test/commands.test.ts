@@ -206,6 +206,7 @@ describe('a command that changes the cluster', () => {
       changed: true,
       acceptance: { seq: 1, version: 5, summary: 'Asked for: move.', mustShutDown: false, interruptsServices: false },
       outcome: NOTHING,
+      advice: [],
     });
   });
 

@@ -35,6 +35,7 @@ const REPORTING = [
   'replicated/reporting/',
   'health/services.ts',
   'health/client-probes.ts',
+  'health/outage-evidence.ts',
   'health/routine-work.ts',
   'dc/alerts/',
   'member/alerts/',

@@ -6,7 +6,8 @@ import { describe, expect, it } from 'vitest';
 import { stylesFor } from '../terminal.ts';
 import { foldMessage, hangingText, wrapText } from './text.ts';
 
-const words = fc.array(fc.stringMatching(/^[b-l]{1,12}$/), { minLength: 1, maxLength: 30 });
+/** These letters spell no program, whose command would stay on one line. */
+const words = fc.array(fc.stringMatching(/^[g-l]{1,12}$/), { minLength: 1, maxLength: 30 });
 
 describe('wrapping', () => {
   it('keeps every word, in order, and every line within its width', () => {

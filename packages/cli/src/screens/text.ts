@@ -15,8 +15,29 @@ export const heightOf = (lines: readonly string[], columns: number): number =>
   lines.reduce((rows, line) => rows + Math.max(1, Math.ceil(widthOf(line) / columns)), 0);
 
 /** The programs that messages tell the operator to run. */
-const PROGRAMS = `nyxctl nyx-witness systemctl journalctl drbdadm drbd-unfence-peer pcs crm_simulate corosync-cfgtool
-  apt arping chmod chown df etcdctl mv openssl pnpm ss ssh sysctl`.split(/\s+/);
+const PROGRAMS = [
+  'nyxctl',
+  'nyx-witness',
+  'systemctl',
+  'journalctl',
+  'drbdadm',
+  'drbd-unfence-peer',
+  'pcs',
+  'crm_simulate',
+  'corosync-cfgtool',
+  'apt',
+  'arping',
+  'chmod',
+  'chown',
+  'df',
+  'etcdctl',
+  'mv',
+  'openssl',
+  'pnpm',
+  'ss',
+  'ssh',
+  'sysctl',
+];
 /** An event quotes a command with its values hidden, as in `ip=...`. That cannot be pasted, and breaks like other text. */
 const REDACTED = String.raw`(?:(?![.:] ).)*=\.\.\.`;
 /** `ip` alone is a common name for a resource. */

@@ -286,8 +286,8 @@ function withProbe(
   // A response proves nothing about a service that runs nowhere: another host may have its address.
   if (node === undefined || health.is === 'stopped') return assessment;
   // Without fencing, that host can be a lost node.
-  const hasRival = !view.configuration.fencing.enabled && state.nodes.some(({ condition }) => condition === 'lost');
-  if (health.is === 'down' && hasRival && isNodeOnline(state, node)) return assessment;
+  const hasLostPeer = !view.configuration.fencing.enabled && state.nodes.some(({ condition }) => condition === 'lost');
+  if (health.is === 'down' && hasLostPeer && isNodeOnline(state, node)) return assessment;
   if (health.is === 'unknown') {
     // Without a monitor, the probe is all that the cluster knows.
     const isProbed = isUnmonitored(health) && probeResultOf(state, id) !== null;

@@ -35,25 +35,22 @@ const OTHER_KEY = document().replace(/key-file: .*/, 'key-file: /etc/other.key')
 const OTHER_LINK = document().replace('10.2.0.2', '10.2.0.3');
 
 test.each([
-  ['timing', `${document()}\ntiming: vm`, document(), /^Services keep running.*restart nyxd$/],
-  ['watchdog', `${document()}\nwatchdog: {}`, `${document()}\nwatchdog: {}`, /restart nyxd$/],
-  ['key-file', document(), OTHER_KEY, /restart nyxd$/],
-  ['key-file', OTHER_KEY, document(), /^Copy .* to \/etc\/other.key/],
-  ['ring-port', `${document()}\nring-port: 334`, document(), /from 334 on.*maintenance on/],
-  ['nodes', OTHER_LINK, document(), /nyxctl reload$/],
-  ['nodes', document().replaceAll('.0.2', '.0.3'), document(), /maintenance on/],
-  ['nodes and timing', `${OTHER_LINK}\ntiming: vm`, document(), /maintenance on/],
-])(
-  'reports that the ring or the manager lacks the configured %s, whatever the file says (%#)',
-  async (keys, current, ofManager, steps) => {
-    const { part, onProblems } = syncWith(async () => 'up-to-date', ofManager);
-    part.apply(read(current), () => []);
-    const message = `the configuration of ${keys} is not yet in effect on alpha`;
-    await expect
-      .poll(() => onProblems.mock.lastCall?.[0])
-      .toMatchObject([{ message, remedy: expect.stringMatching(steps) }]);
-  },
-);
+  ['timing', 'a restart', `${document()}\ntiming: vm`, document(), /^Services keep running.*restart nyxd$/],
+  ['watchdog', 'a restart of the ring', `${document()}\nwatchdog: {}`, `${document()}\nwatchdog: {}`, /restart nyxd$/],
+  ['key-file', 'a restart of the manager', document(), OTHER_KEY, /restart nyxd$/],
+  ['key-file', 'a copy of the key', OTHER_KEY, document(), /^Copy .* to \/etc\/other.key/],
+  ['ring-port', 'open ports', `${document()}\nring-port: 334`, document(), /from 334 on.*maintenance on/],
+  ['nodes', 'a reload', OTHER_LINK, document(), /nyxctl reload$/],
+  ['nodes', 'a restart of all nodes', document().replaceAll('.0.2', '.0.3'), document(), /maintenance on/],
+  ['nodes and timing', 'a restart of all nodes', `${OTHER_LINK}\ntiming: vm`, document(), /maintenance on/],
+])('reports that the configured %s needs %s, whatever the file says', async (keys, _, current, ofManager, steps) => {
+  const { part, onProblems } = syncWith(async () => 'up-to-date', ofManager);
+  part.apply(read(current), () => []);
+  const message = `the configuration of ${keys} is not yet in effect on alpha`;
+  await expect
+    .poll(() => onProblems.mock.lastCall?.[0])
+    .toMatchObject([{ message, remedy: expect.stringMatching(steps) }]);
+});
 
 test('reports no setting that the ring is about to reload', async () => {
   const { part, ring, onProblems } = syncWith(async () => 'followed');

@@ -243,6 +243,15 @@ export class ClientService implements ConnectionOwner {
     }
   }
 
+  #joinGroup(connection: ClientConnection, client: ClientState, number: number, group: string): void {
+    if (client.groups.has(group)) throw invalid(`This connection has already joined the process group ${group}.`);
+    if (client.groups.size >= GROUPS_MAX)
+      throw invalid(`A connection cannot join more than ${GROUPS_MAX} process groups.`);
+    client.groups.add(group);
+    connection.send(ringFrames.done(number));
+    this.#options.step({ type: 'client-join', client: connection.number, group });
+  }
+
   #serve(connection: ClientConnection, client: ClientState, number: number, request: ClientRequest): void {
     switch (request.type) {
       case 'multicast':
@@ -253,13 +262,7 @@ export class ClientService implements ConnectionOwner {
         connection.send(ringFrames.membership(this.#options.membership()));
         break;
       case 'join-group':
-        if (client.groups.has(request.group))
-          throw invalid(`This connection has already joined the process group ${request.group}.`);
-        if (client.groups.size >= GROUPS_MAX)
-          throw invalid(`A connection cannot join more than ${GROUPS_MAX} process groups.`);
-        client.groups.add(request.group);
-        connection.send(ringFrames.done(number));
-        this.#options.step({ type: 'client-join', client: connection.number, group: request.group });
+        this.#joinGroup(connection, client, number, request.group);
         break;
       case 'leave-group':
         if (!client.groups.delete(request.group))

@@ -81,7 +81,9 @@ describe('the recorded downtime is what the client saw', () => {
   function expectTrueDowntime({ scene, clients, outages }: ReturnType<typeof watched>): void {
     scene.runUntil(() => scene.alerts.join().includes('running again'));
     expect(outages()).toHaveLength(1);
-    expect(Math.abs((outages()[0]?.outage?.downtimeMs ?? 0) - clients.unservedMs)).toBeLessThan(1500);
+    // Both figures are in simulated time.
+    const error = Math.abs((outages()[0]?.outage?.downtimeMs ?? 0) - clients.unservedMs);
+    expect(error).toBeLessThan(1500);
   }
 
   it('without fencing and without a probe', () => {

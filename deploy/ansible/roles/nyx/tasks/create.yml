@@ -21,7 +21,10 @@
       ansible.builtin.shell:
         cmd: |
           set -e -o pipefail
-          { /usr/sbin/nyxctl config show; cat; } | /usr/sbin/nyxctl config apply --reason Ansible -
+          {
+            /usr/sbin/nyxctl config show
+            cat
+          } | /usr/sbin/nyxctl config apply --reason Ansible -
           /usr/sbin/nyxctl config show > /etc/nyx/nyx.yaml
           systemctl restart nyxd
           /usr/sbin/nyxctl setup --timeout {{ nyx_wait_seconds }}s # Only waits until the node is ready.

@@ -131,7 +131,7 @@ const FAULTS: Readonly<Record<string, Fault>> = {
       clients.isRefused = true;
       wait(30_000);
       const advice = holder.manager?.core.status().verdict.problems[0]?.nextStep?.text;
-      if (!advice?.includes('nyxctl config rollback'))
+      if (!/config rollback \d+$/.test(advice ?? ''))
         throw new Violation('the status offers to undo the change that caused an outage', `it says: ${advice}`);
       ask({ type: 'configure', document: before, origin: 'nyx.yaml' });
       wait(10_000);

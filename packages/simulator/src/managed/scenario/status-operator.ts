@@ -60,7 +60,7 @@ export class StatusOperator {
     const { hosts } = this.#cluster;
     if (!this.#terminal.answers) this.#terminal = hosts.find(({ answers }) => answers) ?? this.#terminal;
     if (this.#terminal.answers) return this.#terminal.manager?.core.status();
-    // Without any daemon there is no status, and nyxctl says to start one.
+    // Without any daemon there is no status, and the error says to start one.
     this.#start(this.#terminal);
     return undefined;
   }
