@@ -25,6 +25,8 @@ import {
 
 /** How much later than an outage its cause can seem to have begun. */
 const SAME_FAULT_MS = 3000;
+/** How much the offset between a steady wall clock and cluster time can vary. */
+const SAME_CLOCK_MS = 500;
 
 type State = ServiceIncident['state'];
 /** `unreachable` is an uncertain `down`. `running` is `up` before the client probe has confirmed it. */
@@ -117,7 +119,10 @@ export function stepIncident(before: ServiceIncident, health: ServiceHealth, now
 export function endIncident(incident: ServiceIncident, { epochMs, clusterMs }: Moment): ServiceIncident {
   if (!isOpen(incident)) return incident;
   const recoveredMs = incident.recoveredMs ?? clusterMs;
-  return { ...incident, state: 'ended', recoveredMs, epochOffsetMs: epochMs - clusterMs };
+  // The history should show the beginning that the first alert has named, unless that was by another clock.
+  const isSameClock = Math.abs(epochMs - clusterMs - incident.epochOffsetMs) < SAME_CLOCK_MS;
+  const epochOffsetMs = isSameClock ? incident.epochOffsetMs : epochMs - clusterMs;
+  return { ...incident, state: 'ended', recoveredMs, epochOffsetMs };
 }
 
 function enter(state: Transition['to'], before: ServiceIncident, health: ServiceHealth, now: Moment): ServiceIncident {
