@@ -111,7 +111,7 @@ function differenceWarnings({ resource, name }: ReplicatedDisk, copies: readonly
     t`a verification has found ${differingKib} KiB that differ between the replicas of ${resource}`,
     copies.some(({ verifying }) => verifying)
       ? t`DRBD cannot tell which copy is right. Back up the data, and wait until the verification has ended.`
-      : t`DRBD cannot tell which copy is right. Back up the data first. If the promoted node's copy is right, run on the other node: drbdadm invalidate ${name}. If the other copy is right, run on the promoted node: nyxctl move ${resource} && drbdadm invalidate ${name}`,
+      : t`DRBD cannot tell which copy is right. Back up the data first: you discard the other copy, and a move interrupts the service. If the promoted node's copy is right, run on the other node: drbdadm invalidate ${name}. If the other copy is right, run on the promoted node: nyxctl move ${resource} && drbdadm invalidate ${name}`,
   );
   return [{ ...differs, problem: { identity: [differs.code, resource] } }];
 }
