@@ -39,6 +39,8 @@ export const FAULTS = '/srv/faults';
 /** While this file exists, the manager finds its state inconsistent after each message. */
 export const BUG = `${FAULTS}/bug`;
 
+export const REPAIR_LAUNCHES = 'umount --lazy /run/nyx/operations';
+
 const PREPARE = `set -e
 mkdir -p ${FAULTS} /usr/lib/ocf/resource.d/faulty
 cd /usr/lib/ocf/resource.d/faulty
@@ -95,7 +97,9 @@ export async function restore(
   await site.plugBmcs(true);
   for (const host of hosts) host.powerOn();
   await Promise.all(
-    hosts.map((host) => host.until(`rm -f ${FAULTS}/* /run/filler; nft delete table ip fault; systemctl start nyxd`)),
+    hosts.map((host) =>
+      host.until(`rm -f ${FAULTS}/*; ${REPAIR_LAUNCHES}; nft delete table ip fault; systemctl start nyxd`),
+    ),
   );
   const { failures } = await untilBothJoined(first);
   const { document } = JSON.parse(await first.until(`${API}/configuration`)) as { document: string };

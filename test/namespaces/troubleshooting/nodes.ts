@@ -2,12 +2,13 @@
 import { expect } from 'vitest';
 import { BMC_USER } from '../host-site.ts';
 import { untilServed } from '../installed-hosts.ts';
-import { BUG, onBoth, untilBothJoined, untilReported } from './cluster.ts';
+import { BUG, onBoth, REPAIR_LAUNCHES, untilBothJoined, untilReported } from './cluster.ts';
 import { advised, type Scene, type Situation, untilNoProblem, untilProblem } from './scene.ts';
 
 const UNFIT = /NYX_CLUSTER_NODE_UNFIT/;
 const NO_QUORUM = ['No quorum: only one node', 'no quorum, or waiting', 'The remaining hosts have no quorum'];
-const FILL_RUN = 'mount -o remount,size=32M /run && ! cat /dev/zero >/run/filler';
+/** A full /run has the same effect, but does not stay full. */
+const BREAK_LAUNCHES = 'mount --bind -o ro /run/nyx/operations /run/nyx/operations';
 const MANAGER = '/usr/lib/nyx/lib/nyx-manager.js';
 const MANAGER_PID = '$(pgrep -P "$(systemctl show --value -p MainPID nyxd)" -f nyx-manager)';
 
@@ -109,16 +110,16 @@ export const NODE_SITUATIONS: readonly Situation[] = [
     name: 'repairs one host when none is fit',
     follows: ['A node is unfit', 'a node is unfit', 'The service fails on every host'],
     async run({ site, active, idle, printed, untilUnserved }) {
-      await onBoth(site, FILL_RUN);
+      await onBoth(site, BREAK_LAUNCHES);
       await untilReported(active, 'two unfit nodes', ({ nodes }) => nodes.every(({ unfit }) => unfit));
-      await active.must('systemctl stop nginx; ! cat /dev/zero >>/run/filler');
+      await active.must('systemctl stop nginx');
       await untilProblem(active, UNFIT, 'down');
       await untilUnserved();
       expect(await active.must(printed('nyxctl status'))).toMatch(UNFIT);
-      expect(await active.must(printed('df /run /var/lib/nyx'))).toContain('100% /run');
-      await active.must('rm /run/filler');
+      expect(await active.must(printed('df /run /var/lib/nyx'))).toContain('% /run');
+      await active.must(REPAIR_LAUNCHES);
       await untilServed(site, active);
-      await idle.must('rm /run/filler');
+      await idle.must(REPAIR_LAUNCHES);
       await untilNoProblem(active, UNFIT);
     },
   },
@@ -126,7 +127,7 @@ export const NODE_SITUATIONS: readonly Situation[] = [
     name: 'fences an active node that cannot launch agents',
     follows: ['A node is unfit'],
     async run({ site, active, idle, printed }) {
-      await active.must(FILL_RUN);
+      await active.must(BREAK_LAUNCHES);
       await untilProblem(idle, UNFIT);
       await idle.must(printed('nyxctl node fence NODE --confirm=NODE', active.name));
       await untilServed(site, idle);
