@@ -170,7 +170,8 @@ export const NODE_SITUATIONS: readonly Situation[] = [
       expect(await active.must(await advised(active, 'nyxctl events'))).toContain('a bug');
       const command = await advised(active, 'nyxctl cleanup');
       expect(command).toBe(printed('nyxctl cleanup'));
-      await active.must(command);
+      // The manager that answers restarts too, so the command cannot wait for the result.
+      expect((await active.run(command)).stdout).toContain('are restarting');
       await untilNoProblem(active, /NYX_CLUSTER_STATE_INCONSISTENT/);
     },
   },
