@@ -437,6 +437,7 @@ export class Replica {
     const isOutdated =
       source?.component.ringSeq !== own.ringSeq ||
       source.component.change !== own.change ||
+      source.component.dataChoices !== own.dataChoices ||
       source.component.recoveries !== own.recoveries;
     if (isOutdated) this.#historyId = null;
     const diverged = agreement.diverged.find((entry) => entry.name === this.#self.name);

@@ -71,12 +71,16 @@ export type Agreement = Waiting | Agreed;
 type Place = ComponentRecord['majority'];
 const comparePlaces = (left: Place, right: Place): number => left.ringSeq - right.ringSeq || left.change - right.change;
 
+/** A node whose data was given up loses, however often it was recovered without its peer. */
+const compareInterventions = (left: ComponentRecord, right: ComponentRecord): number =>
+  left.dataChoices - right.dataChoices || left.recoveries - right.recoveries;
+
 /**
  * Orders primary partition records: the replica with the later record wins. Nodes that an operator forced to continue
  * never overrule a later decision of a majority.
  */
 export const compareComponents = (left: ComponentRecord, right: ComponentRecord): number =>
-  comparePlaces(left.majority, right.majority) || left.recoveries - right.recoveries || comparePlaces(left, right);
+  comparePlaces(left.majority, right.majority) || compareInterventions(left, right) || comparePlaces(left, right);
 
 /**
  * Returns the record of the primary partition that follows `latest`. It always sorts after `latest`, even if disks have
@@ -84,13 +88,14 @@ export const compareComponents = (left: ComponentRecord, right: ComponentRecord)
  */
 export function nextComponent(
   latest: ComponentRecord,
-  next: Omit<ComponentRecord, 'majority'>,
+  next: Omit<ComponentRecord, 'majority' | 'dataChoices'>,
   isOfMajority: boolean,
 ): ComponentRecord {
   const isLater = comparePlaces(next, latest) > 0;
   const place = isLater ? next : { ringSeq: latest.ringSeq, change: latest.change + 1 };
   const { ringSeq, change } = place;
   return {
+    dataChoices: latest.dataChoices,
     recoveries: latest.recoveries + next.recoveries,
     ringSeq,
     change,
@@ -180,7 +185,7 @@ function compareSurvivors(left: Summary, right: Summary): number {
   if (!left.witness?.hasCastingVote || !right.witness?.hasCastingVote) return 0;
   return (
     Number(left.cameFrom !== null) - Number(right.cameFrom !== null) ||
-    left.component.recoveries - right.component.recoveries ||
+    compareInterventions(left.component, right.component) ||
     left.generation - right.generation
   );
 }

@@ -378,7 +378,14 @@ export function emptyState(): ClusterState {
       grants: NO_GRANTS,
     },
     primary: {
-      component: { recoveries: 0, ringSeq: 0, change: 0, majority: { ringSeq: 0, change: 0 }, members: [] },
+      component: {
+        dataChoices: 0,
+        recoveries: 0,
+        ringSeq: 0,
+        change: 0,
+        majority: { ringSeq: 0, change: 0 },
+        members: [],
+      },
       lastRevision: 0,
       recordedOn: [],
       survivorOnDisk: null,

@@ -171,9 +171,6 @@ export function draftOverrides(context: CommandContext, command: OverrideCommand
   return 'code' in held ? held : { ...unchangedDraft(state), ...held };
 }
 
-/** More than the recoveries of which a node can be unaware, because its peer was recovered at each boot without it. */
-const LOCAL_DATA_RECOVERIES = 1000;
-
 /**
  * Proposes the new claims, and makes this history win when the old host returns. That host's history has its own claim, and
  * would promote the data that was given up. With more than two nodes, the majority already decides between histories.
@@ -182,7 +179,7 @@ export function applyLocalData(context: ApplyContext, message: CommandMessage<Co
   applyChange(context, message, draftLocalData);
   const { primary, proposals } = context.state;
   if (context.configuration?.quorum.twoNode && proposals.some(({ commandId }) => commandId === message.commandId))
-    primary.component = { ...primary.component, recoveries: primary.component.recoveries + LOCAL_DATA_RECOVERIES };
+    primary.component = { ...primary.component, dataChoices: primary.component.dataChoices + 1 };
 }
 
 /** The claims change hands in one step, so an old host that returns is never promoted before it has resynchronized. */
