@@ -61,7 +61,7 @@ describe('the configuration', () => {
   });
 
   it.each([
-    ['links', document().replaceAll('10.1.0.', '10.3.0.'), 'nyxctl reload'],
+    ['links', document().replaceAll('10.1.0.', '10.3.0.'), 'new links, enable maintenance mode'],
     [
       'timing',
       document('timing: fast\n'),
