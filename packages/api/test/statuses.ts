@@ -149,6 +149,7 @@ function assessed(
     isPermitted: () => true,
     isRecovered: false,
     failedOn: () => [],
+    isFailed: () => false,
     isAnswering: () => false,
     addresses: new Map(),
     standbyRequestOf: () => undefined,

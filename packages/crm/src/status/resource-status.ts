@@ -259,7 +259,8 @@ function maintenanceText(override: Readonly<Override>, activity: PrimitiveActivi
     promotedOn.length === 0
       ? t`when maintenance began, it was running on ${listed(activeOn)}`
       : t`when maintenance began, it was running on ${listed(activeOn)}, promoted on ${listed(promotedOn)}`;
-  const seen = activeOn.length === 0 ? t`when maintenance began, it was stopped` : running;
+  const active = failureOf(activity) ? t`it was last seen with a failure` : running;
+  const seen = activeOn.length === 0 ? t`when maintenance began, it was stopped` : active;
   return t`put in maintenance mode by ${describeRequester(override)}. It is not monitored; ${seen}`;
 }
 

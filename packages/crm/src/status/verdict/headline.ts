@@ -49,9 +49,11 @@ export function headlineOf(
 }
 
 /** Maintenance mode stops the monitors, but must not hide that a service was down by then. */
-function lastSeenDown({ status, services, assessments, isAnswering }: HealthFacts): readonly string[] {
+function lastSeenDown({ status, services, assessments, isAnswering, isFailed }: HealthFacts): readonly string[] {
   const missing = new Set(
-    status.resources.flatMap(({ id, state, node }) => (state === 'maintenance' && node === null ? id : [])),
+    status.resources.flatMap(({ id, state, node }) =>
+      state === 'maintenance' && (node === null || isFailed(id, node)) ? id : [],
+    ),
   );
   const down = services.filter(({ id, resources }) => {
     const { health, stopped } = assessments.get(id) ?? {};

@@ -26,6 +26,7 @@ import { canResetItself } from '../../replicated/rules/self-reset.ts';
 import { findNode } from '../../replicated/state/cluster-state.ts';
 import { listFailures } from '../../replicated/state/failures.ts';
 import type { StoredAcknowledgment } from '../../replicated/state/incidents.ts';
+import { findInstance } from '../../replicated/state/instance.ts';
 import { probeResultOf } from '../../replicated/state/probe-results.ts';
 import { clusterModel } from '../../scheduling/cluster-model.ts';
 import { attemptFor, countdownFor } from '../countdowns.ts';
@@ -67,6 +68,8 @@ export interface HealthFacts {
   readonly hasPeerWon: boolean;
   /** Returns the nodes on which a primitive has a failure, which a cleanup would clear. */
   readonly failedOn: (resource: string) => readonly string[];
+  /** Whether a primitive has failed on the node, and has not been stopped since. */
+  readonly isFailed: (resource: string, node: string) => boolean;
   /** Whether the service answers its client probe. */
   readonly isAnswering: (service: string) => boolean;
   readonly probeProblems: readonly ProblemDraft[];
@@ -152,6 +155,7 @@ export function collectHealthFacts(input: StatusInput, status: HealthFacts['stat
     ...permissionsOf(input, status),
     isRecovered: Boolean(input.isRecovered),
     failedOn: (id) => [...new Set(byResource.get(id)?.map(({ node }) => node))].sort(),
+    isFailed: (id, node) => findInstance(state, id, node)?.state === 'failed',
     hasPeerWon: hasPeerWon(input),
     isAnswering: (service) => probeResultOf(state, service) === 'answered',
     probeProblems: view ? probeProblems(view, assessments) : [],
