@@ -88,7 +88,7 @@ const FEATURES: readonly Check[] = [
   ]),
   check('drbd', 'the support for DRBD, promotion or fencing', [
     ...divided('rare', 10, 'pnpm e2e drbd', Object.keys(RARE_FAULTS), 4),
-    step('guide', 25, 'pnpm e2e drbd-guide'),
+    step('guide', 30, 'pnpm e2e drbd-guide'),
   ]),
   check('witness', 'the witness, its stores or self-fencing', [
     step('faults', 15, 'pnpm e2e witness'),
