@@ -37,8 +37,9 @@ const replicasOf = ({ state }: StatusInput, disk: ReplicatedDisk): ReplicaStatus
     };
   });
 
-const disksOf = ({ configuration }: StatusInput): readonly ReplicatedDisk[] =>
-  configuration === null ? [] : replicatedDisks(configuration);
+/** A state that was read from disk has the replicas as they were before the node went down. */
+const disksOf = ({ configuration, isCurrent }: StatusInput): readonly ReplicatedDisk[] =>
+  configuration === null || !isCurrent ? [] : replicatedDisks(configuration);
 
 export const replicaStatuses = (input: StatusInput): ReplicaStatus[] =>
   disksOf(input).flatMap((disk) => replicasOf(input, disk));

@@ -68,3 +68,14 @@ it('a replica that has not connected yet during its start is no split brain', ()
   expect(status?.replicas.at(-1)?.connection).toBe('StandAlone');
   expect(status?.verdict.problems.map(({ code }) => code)).not.toContain('NYX_CLUSTER_DATA_PARTED');
 });
+
+it('a node that boots alone does not show the replicas as they were before the power failure', () => {
+  const run = new ReferenceCluster('bmc', 'node-1');
+  const { cluster, idle } = run;
+  run.ask({ type: 'maintenance', begins: true, nodes: [], resources: [] });
+  run.runFor(5000);
+  for (const host of cluster.hosts) cluster.cutPower(host, 'power failure');
+  cluster.boot(idle);
+  run.runFor(10_000);
+  expect(idle.manager?.core.status().replicas).toEqual([]);
+});
