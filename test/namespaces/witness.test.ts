@@ -6,6 +6,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { AddressWatch } from '../../tools/lab/address-watch.ts';
 import { nodeOf, PAGE_RESOURCE } from '../../tools/lab/cluster-session.ts';
 import { hasStoreProduct } from '../../tools/lab/store-server.ts';
+import { commandLinesIn, pageAt } from '../documentation/command-lines.ts';
 import { otherThan, outputOf } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 import { isFullMatrix, useWitnessBed, type WitnessBed } from './witness-bed.ts';
@@ -59,6 +60,21 @@ const BASIC: Rows = {
       );
       await bed.repair();
     }),
+  'recover overrides the record, and the former winner then waits': async (bed, active, standby) => {
+    await bootOutdatedStandby(bed, active, standby);
+    const type = (line = '') => bed.session.lab.exec(standby, ['sh', '-c', line]);
+    const [, steps = ''] = pageAt('docs/guides/witness.md').split('## Recover a node that cannot win');
+    const [showStatus, recover] = commandLinesIn(steps);
+    expect(await type(showStatus)).toMatchObject({ status: 1, stdout: expect.stringMatching(/continued\s+alone/) });
+    const { stdout } = await type(recover);
+    expect(await type(stdout.trim().split('\n').at(-1)), stdout).toMatchObject({ status: 0 });
+    await bed.untilServedBy(standby);
+    await bed.untilWitness(standby, 'alone', 'has recorded');
+    await bed.cutLinks(active);
+    await bed.session.lab.start(active);
+    await bed.untilWitness(active, 'blocked', 'has continued alone');
+    expect(await bed.hasAddress(active)).toBe(false);
+  },
 };
 
 const MAIN: Rows = {
@@ -121,16 +137,6 @@ const DOUBLE_FAILURES: Rows = {
     await bed.session.lab.kill(standby);
     await bed.session.lab.start(active);
     await bed.untilServedBy(active);
-  },
-  'recover overrides the record, and the former winner then waits': async (bed, active, standby) => {
-    await bootOutdatedStandby(bed, active, standby);
-    await outputOf(bed.session, standby, 'nyxctl', 'recover', `--confirm=${active}`);
-    await bed.untilServedBy(standby);
-    await bed.untilWitness(standby, 'alone', 'has recorded');
-    await bed.cutLinks(active);
-    await bed.session.lab.start(active);
-    await bed.untilWitness(active, 'blocked', 'has continued alone');
-    expect(await bed.hasAddress(active)).toBe(false);
   },
 };
 
