@@ -13,6 +13,9 @@ import { plainStyles, stylesFor } from '../src/terminal.ts';
 
 const WIDTHS = Array.from({ length: 81 }, (_, more) => 40 + more);
 
+/** Punctuation at the end of a word marks a sentence that merely starts with a command. */
+const ONLY_A_COMMAND = /^ *nyxctl (?!.*[.,:;]( |$))/;
+
 /**
  * Returns the lines that are too wide. A single long word or command is allowed because splitting it would
  * prevent copying.
@@ -22,7 +25,7 @@ const tooWide = (screen: (paper: ScreenOptions) => readonly string[], widths = W
     [false, true]
       .flatMap((coloured) => screen({ columns, styles: stylesFor(coloured) }))
       .map((line) => stripVTControlCharacters(line))
-      .filter((line) => line.length > columns && line.includes(' ') && !/^ *nyxctl /.test(line))
+      .filter((line) => line.length > columns && line.includes(' ') && !ONLY_A_COMMAND.test(line))
       .map((line) => `${columns}: ${line}`),
   );
 
@@ -70,4 +73,9 @@ it('a table fits a terminal, and keeps one line per row in a pipe', () => {
     });
   expect(tooWide(table(true))).toEqual([]);
   expect(table(false)({ columns: 40, styles: plainStyles })).toHaveLength(2);
+});
+
+it('reports a long sentence that starts with a command, but not the command alone', () => {
+  const command = 'nyxctl cleanup web-server --node nyx-secondary';
+  expect(tooWide(() => [command, `${command}, and wait`], [40])).toEqual(Array(2).fill(`40: ${command}, and wait`));
 });
