@@ -24,7 +24,7 @@ const REPOSITORY = join(import.meta.dirname, '..', '..');
 /** The Debian package of each program that a release needs. */
 const TOOLS = { dh: 'debhelper', rpmbuild: 'rpm', aptly: 'aptly', gpg: 'gnupg', git: 'git' };
 
-const USAGE = `Usage: pnpm release --key FINGERPRINT [--output DIRECTORY] RUNTIME...
+const USAGE = `Usage: deploy/pnpm release --key FINGERPRINT [--output DIRECTORY] RUNTIME...
 
 Build the packages, their bills of materials and checksums, and a signed apt repository.
 
@@ -47,6 +47,16 @@ function requireTools(): void {
     spawnSync('sh', ['-c', `command -v ${program}`]).status === 0 ? [] : name,
   );
   if (missing.length > 0) throw new Error(`Build tools are missing. Run: apt-get install ${missing.join(' ')}`);
+}
+
+/** The packages contain files from `node_modules`, so it matters which pnpm wrote them. */
+function requirePinnedPnpm(): void {
+  const versionIn = (path: string) => /\bpnpm@([\d.]+)/u.exec(readFileSync(join(REPOSITORY, path), 'utf8'))?.[1];
+  const [pinned, used] = ['deploy/pnpm', 'node_modules/.modules.yaml'].map(versionIn);
+  if (used !== pinned)
+    throw new Error(
+      `A release needs pnpm ${pinned}, but ${used} installed the dependencies. Run deploy/pnpm release in a fresh clone.`,
+    );
 }
 
 /** The packages would include untracked and ignored files among the documents, so those count as changes too. */
@@ -81,6 +91,7 @@ function release(output: string, key: string, runtimes: readonly string[]): void
   const url = publishedUrl(publisher);
   requireTools();
   requireCommit();
+  requirePinnedPnpm();
   const publicKey = publicKeyOf(key);
   const version = outputOf(join(REPOSITORY, 'deploy/version')).trim();
   const published = join(output, 'versions', version);

@@ -115,6 +115,13 @@ describe('pnpm release', SLOW, () => {
     await expect(attempt(key, 'refused', 'conda')).rejects.toThrow('docs/draft.md');
   });
 
+  it('refuses dependencies that another version of pnpm has installed', async () => {
+    const record = 'other/second/node_modules/.modules.yaml';
+    await shell(`sed -i.saved 's/pnpm@[0-9.]*/pnpm@12.999.0/' ${record}`);
+    onTestFinished(async () => void (await shell(`mv ${record}.saved ${record}`)));
+    await expect(attempt(key, 'refused', 'conda')).rejects.toThrow('but 12.999.0 installed');
+  });
+
   it('refuses to sign an earlier version that was altered, or that another key has signed', async () => {
     await shell(`mkdir -p altered/versions && cp -al candidate/versions/${CANDIDATE} altered/versions/8.0.0`);
     await expect(attempt(await createKey('other'), 'altered', 'conda')).rejects.toThrow('is not signed with the key');
