@@ -39,6 +39,9 @@ jobs:
         run: |
           read -ra words <<<"$COMMAND"
           .github/in-debian "${words[@]}"
+      - name: Make the logs readable
+        if: ${{ !cancelled() }}
+        run: sudo chmod -Rf a+rX /nyx/.cache/{release-check,failures,machines/logs,soak} || true
       - name: Save the results and logs
         if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v6
@@ -46,6 +49,8 @@ jobs:
           name: ${{ inputs.name }}-${{ github.run_attempt }}
           path: |
             /nyx/.cache/release-check
+            /nyx/.cache/failures
             /nyx/.cache/machines/logs
+            /nyx/.cache/soak
           include-hidden-files: true
           if-no-files-found: ignore

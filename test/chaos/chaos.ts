@@ -13,6 +13,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { SeededNumbers } from '../../tools/lab/seeded-numbers.ts';
+import { createFailureDirectory } from '../failure-logs.ts';
 import { currentPackage } from '../namespaces/nyx-package.ts';
 import { ContainerCluster } from './container-cluster.ts';
 import { baseImage, DIRECTORY, startEngine } from './engine.ts';
@@ -93,11 +94,7 @@ async function run(nodeCount: number, faultCount: number, seed: number): Promise
     violations.push(...watch.violations.splice(0));
   }
   await watch.end();
-  if (violations.length > 0) {
-    const evidence = join(DIRECTORY, `${nodeCount}-nodes-seed-${seed}`);
-    await cluster.describe(evidence);
-    say(`The logs of the nodes are in ${evidence}.`);
-  }
+  if (violations.length > 0) await cluster.describe(createFailureDirectory(`chaos, ${nodeCount} nodes, seed ${seed}`));
   for (const violation of violations) say(`VIOLATION ${violation} (${nodeCount} nodes, seed ${seed})`);
   if (violations.length === 0 || !values.keep) await cluster.remove();
   return { nodes: nodeCount, faults: Object.values(outagesMs).flat().length, outagesMs, violations };

@@ -194,7 +194,6 @@ export class ContainerCluster {
 
   /** Saves each node's log and `nyxctl status` output in `directory`. */
   async describe(directory: string): Promise<void> {
-    mkdirSync(directory, { recursive: true });
     for (const name of this.nodes) {
       const log = await this.container(name).logs({ stdout: true, stderr: true, timestamps: true });
       writeFileSync(join(directory, `${name}.log`), log);

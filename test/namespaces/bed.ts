@@ -7,6 +7,8 @@ import type { BringUpOptions } from '../../tools/lab/bring-up.ts';
 import { ClusterSession } from '../../tools/lab/cluster-session.ts';
 import { DEADLINE_MS } from '../../tools/lab/deadline.ts';
 import { LabDirectory } from '../../tools/lab/lab-directory.ts';
+import { runCommand } from '../../tools/lab/system-command.ts';
+import { createFailureDirectory } from '../failure-logs.ts';
 import { HostSite, type SiteOptions } from './host-site.ts';
 import { BUILD_DEADLINE_MS } from './nyx-package.ts';
 
@@ -35,6 +37,27 @@ export const beginCluster = (parent: string, options: Partial<BringUpOptions> = 
   });
 
 /**
+ * Calls `save` with a new directory after each failed test of the enclosing `describe`, and after a failed setup. Call it after
+ * registering the hooks that clean up, because Vitest runs these hooks in reverse order.
+ */
+function saveLogsOfFailures(save: (directory: string) => Promise<unknown> | undefined): void {
+  let hasTested = false;
+  afterEach(async ({ task }) => {
+    hasTested = true;
+    if (task.result?.state === 'fail') await save(createFailureDirectory(task.name));
+  });
+  afterAll(async () => {
+    if (!hasTested) await save(createFailureDirectory('setup'));
+  });
+}
+
+/** Like {@link saveLogsOfFailures}, for the lab in `parent/lab`. */
+export function saveLogsOfFailedLab(parent: string): void {
+  const copy = 'cd "$0/lab" && cp -R --parents --no-preserve=mode logs disks/*/var-lib-nyx/log "$1"';
+  saveLogsOfFailures((directory) => runCommand('sh', ['-c', copy, parent, directory]));
+}
+
+/**
  * Starts a cluster for the enclosing `describe` and returns its accessor. The first test begins when `untilReady`
  * resolves; by default, when the service runs. Tests that do not use `watch` save CPU time with `isWatched: false`.
  */
@@ -58,6 +81,7 @@ export function useCluster(
     await session?.end();
     rmSync(parent, { recursive: true, force: true });
   });
+  saveLogsOfFailedLab(parent);
   return () => {
     if (!session) throw new Error('the cluster is not up');
     return session;
@@ -71,6 +95,7 @@ export function useHosts(hostCount = 2, options: SiteOptions = {}): () => HostSi
     site = await HostSite.begin(hostCount, options);
   }, BUILD_DEADLINE_MS);
   afterAll(() => site?.end());
+  saveLogsOfFailures((directory) => site?.saveJournals(directory));
   return () => {
     if (!site) throw new Error('the hosts have not been created');
     return site;

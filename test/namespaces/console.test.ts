@@ -7,7 +7,7 @@ import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type ClusterSession, isServing } from '../../tools/lab/cluster-session.ts';
 import { untilWhole } from '../../tools/lab/console-clusters.ts';
 import { goTo, Visitor } from '../../tools/lab/console-visitor.ts';
-import { beginCluster, DEADLINE_MS, otherThan, outputOf } from './bed.ts';
+import { beginCluster, DEADLINE_MS, otherThan, outputOf, saveLogsOfFailedLab } from './bed.ts';
 import { canBrowse, confirmDialog, expectAccessibleScenes, pressInPanel } from './console-bed.ts';
 
 /** For each screen, a selector that matches once the screen has loaded. */
@@ -78,6 +78,7 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
   // A failed test leaves the cluster in an unknown state, so the next test gets a new cluster.
   afterEach(({ task }) => (task.result?.state === 'fail' ? takeDown() : visitor.closePages()));
   afterAll(takeDown);
+  saveLogsOfFailedLab(parent);
 
   const isWell = async (page: Page): Promise<void> => {
     const verdict = page.locator('.verdict', { hasText: 'Healthy' });

@@ -245,6 +245,14 @@ export class HostSite {
     return status === 0 ? stdout.trim() : null;
   }
 
+  /** Writes the journal of each host into `directory`, also if the host is off or frozen. */
+  async saveJournals(directory: string): Promise<void> {
+    const print = 'journalctl --directory "$0/upper/var/log/journal" --output short-precise >"$1.log" 2>&1';
+    const [program = '', ...words] = [...this.#enter, 'sh', '-c', print];
+    for (const { name } of this.hosts)
+      await runCommand(program, [...words, join(disksIn(this.shared), name), join(directory, name)]);
+  }
+
   /** Kills all processes of the site and removes its files. */
   async end(): Promise<void> {
     await Promise.all(this.hosts.map((host) => host.powerOff()));

@@ -7,6 +7,7 @@ import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
 import type { Lab } from '../../tools/lab/lab-client.ts';
 import { LabDirectory } from '../../tools/lab/lab-directory.ts';
 import { isRunning } from '../../tools/lab/processes.ts';
+import { saveLogsOfFailedLab } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 
 /** Replaces nyxd in tests of the lab itself. It logs each start to the node's disk and exits cleanly on SIGTERM. */
@@ -30,6 +31,7 @@ describe.skipIf(!canMakeNodes)('the lab', () => {
     await lab?.down();
     rmSync(parent, { recursive: true, force: true });
   });
+  saveLogsOfFailedLab(parent);
 
   /** Returns the service's log, which has one line for each start. */
   const starts = async (node: string): Promise<string> => (await lab.exec(node, ['cat', '/var/lib/nyx/starts'])).stdout;

@@ -9,7 +9,7 @@ import { SCENARIOS, type ScenarioName } from '../../tools/compare/scenarios.ts';
 import { A, B } from '../../tools/compare/shape.ts';
 import { TestBed } from '../../tools/compare/test-bed.ts';
 import { LabDirectory } from '../../tools/lab/lab-directory.ts';
-import { DEADLINE_MS } from './bed.ts';
+import { DEADLINE_MS, saveLogsOfFailedLab } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 
 const on = (node: string, ...operations: readonly string[]) => operations.map((each) => `${each} on ${node}`);
@@ -21,6 +21,7 @@ describe.skipIf(!canMakeNodes)('recovery on real nodes', { timeout: 5 * DEADLINE
     await bed.end();
     rmSync(parent, { recursive: true, force: true });
   });
+  saveLogsOfFailedLab(parent);
 
   /** Runs a scenario, has the history checker judge it, and returns the operations that it caused. */
   async function operationsIn(name: ScenarioName): Promise<readonly string[]> {
