@@ -455,6 +455,7 @@ importers:
       '@nyx/scheduler':
         specifier: workspace:*
         version: link:../scheduler
+    devDependencies:
       js-tokens:
         specifier: 10.0.3
         version: 10.0.3
@@ -495,25 +496,22 @@ importers:
       '@nyx/witness':
         specifier: workspace:*
         version: link:../packages/witness
-      playwright-core:
-        specifier: 1.66.1
-        version: 1.66.1
-      yaml:
-        specifier: 2.9.1
-        version: 2.9.1
     devDependencies:
       oxc-parser:
         specifier: 0.156.0
         version: 0.156.0
+      playwright-core:
+        specifier: 1.66.1
+        version: 1.66.1
       testcontainers:
         specifier: 12.2.2
         version: 12.2.2(bare-buffer@3.7.4)
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
 
   tools:
     dependencies:
-      '@axe-core/playwright':
-        specifier: 4.14.1
-        version: 4.14.1(playwright-core@1.66.1)
       '@nyx/api':
         specifier: workspace:*
         version: link:../packages/api
@@ -529,6 +527,10 @@ importers:
       '@nyx/simulator':
         specifier: workspace:*
         version: link:../packages/simulator
+    devDependencies:
+      '@axe-core/playwright':
+        specifier: 4.14.1
+        version: 4.14.1(playwright-core@1.66.1)
       '@stryker-mutator/instrumenter':
         specifier: 10.1.1
         version: 10.1.1

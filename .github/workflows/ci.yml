@@ -14,8 +14,12 @@ concurrency:
 
 jobs:
   ci:
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]
     uses: ./.github/workflows/debian.yml
     with:
-      name: ci
-      command: .ci/run
+      name: ci-${{ matrix.part }}
+      command: .ci/run --part ${{ matrix.part }}
       minutes: 120

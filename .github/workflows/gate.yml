@@ -13,5 +13,5 @@ jobs:
     uses: ./.github/workflows/debian.yml
     with:
       name: gate
-      command: npx -y pnpm@12 gate
-      minutes: 90
+      command: deploy/pnpm gate
+      minutes: 180

@@ -25,9 +25,9 @@ jobs:
         # A test compares this list with test/release-check/scheduled.ts.
         check: >-
           ${{ fromJSON(inputs.check && inputs.check != 'all' && format('[{0}]', toJSON(inputs.check)) ||
-          '["slow", "simulator", "builds", "mutants", "ring", "scheduler", "drbd", "witness", "watchdog", "libvirt",
+          '["simulator", "builds", "mutants", "ring", "scheduler", "drbd", "witness", "watchdog", "libvirt",
           "adoption", "recipes", "ansible", "containers", "release", "readme", "bench", "soak"]') }}
     uses: ./.github/workflows/debian.yml
     with:
       name: ${{ matrix.check }}
-      command: npx -y pnpm@12 scheduled ${{ matrix.check }} --soak-minutes ${{ inputs.soak-minutes || 120 }}
+      command: deploy/pnpm scheduled ${{ matrix.check }} --soak-minutes ${{ inputs.soak-minutes || 120 }}

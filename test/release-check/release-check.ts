@@ -80,8 +80,7 @@ async function installSoftware(steps: readonly Step[]): Promise<void> {
   const further = new Set(steps.flatMap(({ packages = [] }) => packages));
   const missing = [...missingPackages(true), ...[...further].filter((name) => !isInstalled(name))];
   if (missing.length > 0) await installPackages(missing);
-  // No step of the gate uses them, so a release does not depend on conda-forge.
-  if (!isGate) await installS3Servers();
+  await installS3Servers();
 }
 
 async function check(chosen: readonly Step[], all: readonly Step[], results: Results): Promise<number> {

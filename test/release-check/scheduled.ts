@@ -2,9 +2,7 @@
 import { availableParallelism } from 'node:os';
 import { RARE_FAULTS } from '../machines/disk-faults.ts';
 import { WITNESS_FAULTS } from '../machines/witness-faults.ts';
-import { filesOf } from '../suites.ts';
 import { ciSteps } from './ci-steps.ts';
-import { SLOW_FILES_OF_GATE } from './gate.ts';
 import { type Step, step, suite } from './steps.ts';
 
 export interface Check {
@@ -28,16 +26,6 @@ const divided = (name: string, minutes: number, command: string, words: readonly
   Array.from({ length: Math.min(count, words.length) }, (_, part) =>
     step(`${name}-${part + 1}`, minutes, [command, ...words.filter((_, at) => at % count === part)].join(' ')),
   );
-
-function slowSuite(): Check {
-  const withOwnCheck = ['adoption', 'ansible', 'recipes', 'witness'].map((name) => `test/namespaces/${name}.test.ts`);
-  const files = filesOf('slow').filter((file) => ![...withOwnCheck, ...SLOW_FILES_OF_GATE].includes(file));
-  return check(
-    'slow',
-    'the daemons, agents, API, nyxctl, console or guides',
-    divided('part', 5, 'pnpm test slow', files, 6).map(suite),
-  );
-}
 
 /** The estimates for the simulations that take more than a minute. */
 const SIMULATION_MINUTES: Readonly<Record<string, number>> = {
@@ -106,7 +94,7 @@ const FEATURES: readonly Check[] = [
     { ...step('migration', 15, 'pnpm e2e migration'), packages: LIBVIRT },
   ]),
   check('adoption', 'the import or the handover from Pacemaker', [
-    step('debian-13-fenced', 8, 'pnpm e2e adoption'),
+    // The gate runs Debian 13 with fencing.
     step('debian-13-unfenced', 8, 'NYX_TEST_UNFENCED=1 pnpm e2e adoption'),
     step('debian-12-fenced', 8, 'NYX_TEST_RELEASE=bookworm NYX_TEST_FAULTS=1 pnpm e2e adoption'),
     step('debian-12-unfenced', 8, 'NYX_TEST_RELEASE=bookworm NYX_TEST_UNFENCED=1 pnpm e2e adoption'),
@@ -161,7 +149,6 @@ const BENCHMARKS = check('bench', 'the benchmarks, or code that affects speed or
 
 /** The soak's length is in the name of its step, so that a short run does not count as a long one. */
 export const scheduledChecks = (soakMinutes = DEFAULT_SOAK_MINUTES): readonly Check[] => [
-  slowSuite(),
   ...simulations(),
   ...FEATURES,
   ...DELIVERY,

@@ -4,7 +4,6 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { dispatch } from '../../tools/scripts/dispatch.ts';
 import { SCRIPTS } from '../../tools/scripts/table.ts';
 import { pageAt } from '../documentation/command-lines.ts';
 import { ciSteps } from '../release-check/ci-steps.ts';
@@ -14,6 +13,7 @@ import { runSteps } from '../release-check/run-steps.ts';
 import { scheduledChecks } from '../release-check/scheduled.ts';
 import { isSelectedBy, minutesOf, type Step } from '../release-check/steps.ts';
 import { verdictOf } from '../release-check/verdict.ts';
+import { partsOf } from '../slow-parts.ts';
 import { filesOf } from '../suites.ts';
 import { ROOT } from './repository.ts';
 
@@ -47,16 +47,25 @@ describe('the gate and the scheduled checks', () => {
     ]);
   });
 
-  it('run each file of the slow suite and each mutant in exactly one command', () => {
+  it('run each mutant in exactly one command', () => {
     const mutants = readdirSync(join(ROOT, 'packages/simulator/mutants')).map((file) => file.replace('.yaml', ''));
-    const withoutVariables = new Set(commands.map((command) => command.replace(/^(\w+=\w* )+/, '')));
-    const words = [...withoutVariables].flatMap((command) => {
-      const [, name = '', ...rest] = command.split(' ');
-      const result = dispatch(name, rest);
-      return 'run' in result ? result.run : rest;
+    const words = commands.flatMap((command) => command.split(' '));
+    expect(mutants.filter((name) => words.filter((each) => each === name).length !== 1)).toEqual([]);
+  });
+
+  it('run each file of the slow suite once in the gate', () => {
+    const slow = filesOf('slow');
+    const files = GATE.flatMap(({ command }) => {
+      const [, part, count, file] = /pnpm test slow (?:--shard=(\d+)\/(\d+)|(\S+))$/.exec(command) ?? [];
+      return part ? partsOf(slow, Number(count))[Number(part) - 1] : (file ?? []);
     });
-    const countOf = (word: string): number => words.filter((each) => each === word).length;
-    expect([...filesOf('slow'), ...mutants].filter((word) => countOf(word) !== 1)).toEqual([]);
+    expect(files.toSorted()).toEqual(slow);
+  });
+
+  it.each(['.', 'test', 'tools', 'packages/simulator'])('audit no library of %s, which does not ship', (directory) => {
+    const { dependencies = {} } = JSON.parse(readFileSync(join(ROOT, directory, 'package.json'), 'utf8'));
+    const libraries = Object.keys(dependencies).filter((name) => !name.startsWith('@nyx/'));
+    expect(libraries, 'move them to devDependencies').toEqual([]);
   });
 
   it('have distinct names that select only themselves, and that do not depend on the commit', () => {
@@ -68,8 +77,8 @@ describe('the gate and the scheduled checks', () => {
     for (const check of checks) expect(scheduled.filter((each) => isSelectedBy(each, check.name))).toEqual(check.steps);
   });
 
-  it('have estimates well below 90 minutes for the gate, and 6 hours for a hosted job', () => {
-    expect(minutesOf(GATE)).toBeLessThanOrEqual(60);
+  it('have estimates below 100 minutes for the gate, and well below 6 hours for a hosted job', () => {
+    expect(minutesOf(GATE)).toBeLessThanOrEqual(90);
     for (const check of checks) expect(minutesOf(check.steps), check.name).toBeLessThanOrEqual(170);
   });
 
