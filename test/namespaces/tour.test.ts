@@ -176,28 +176,14 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     await untilFileDiffers(false);
   });
 
-  it('acknowledge maintenance mode, and grant and revoke a ticket', async () => {
-    const ticket = '  - { ticket: site, allows: web }';
+  it('acknowledge maintenance mode', async () => {
     await type('nyxctl maintenance on');
     const problem = { PROBLEM: /^maintenance-\w+/m.exec(await type('nyxctl ack'))?.[0] ?? '' };
     await says('nyxctl ack PROBLEM --reason TEXT', 'acknowledged', { ...problem, TEXT: 'planned' });
     expect(await type('nyxctl ack', {}, SECONDARY)).toMatch(/acknowledged by .*: planned/);
     await says('nyxctl unack PROBLEM', 'withdrew', problem);
     expect(await shell('nyxctl audit')).toContain(problem.PROBLEM);
-    await shell(`nyxctl config show | sed '/^constraints:/a\\${ticket}' >nyx.yaml`);
-    await type('nyxctl config apply FILE', { FILE: 'nyx.yaml' });
-    await type('nyxctl ticket grant NAME', { NAME: 'site' });
     await says('nyxctl maintenance off', 'no resources moved');
-    await says('nyxctl status', /^Tickets +site granted$/m);
-    for (const [line, runs] of [
-      ['nyxctl ticket standby TICKET', false],
-      ['nyxctl ticket activate TICKET', true],
-      ['nyxctl ticket revoke TICKET', false],
-      ['nyxctl ticket grant TICKET', true],
-    ] as const) {
-      await type(line, { TICKET: 'site' });
-      expect((await placeOf('home')) !== null, line).toBe(runs);
-    }
   });
 
   it('send a test message', async () => {

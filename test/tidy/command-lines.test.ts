@@ -153,7 +153,6 @@ const NOT_ADVICE = [
 const COMPUTED: Readonly<Record<string, readonly string[]>> = {
   'nyxctl {0} set {0} KEY=VALUE': ['resource', 'node', 'fence-device', 'alert'],
   'nyxctl {0} {0}': ['standby', 'unstandby'],
-  'nyxctl ticket {0} {0}': ['grant', 'activate'],
 };
 
 describe('the advice in remedies, alerts and findings', () => {

@@ -42,7 +42,6 @@ import { secretRoutes } from './routes/secret-routes.ts';
 import { sessionRoutes } from './routes/session-routes.ts';
 import { simulationRoutes } from './routes/simulation-routes.ts';
 import { statusRoutes } from './routes/status-routes.ts';
-import { ticketRoutes } from './routes/ticket-routes.ts';
 import { tokenRoutes } from './routes/token-routes.ts';
 import { trendRoutes } from './routes/trend-routes.ts';
 import { userRoutes } from './routes/user-routes.ts';
@@ -148,7 +147,6 @@ const ROUTE_PLUGINS = [
   configurationRoutes,
   entryRoutes,
   secretRoutes,
-  ticketRoutes,
   acknowledgmentRoutes,
   simulationRoutes,
   explanationRoutes,

@@ -150,7 +150,6 @@ const GOOD: readonly (InjectOptions & { method: 'GET' | 'POST' | 'PUT' | 'DELETE
   { method: 'POST', url: '/api/v1/maintenance', payload: { on: true, nodes: ['nyx-primary'] } },
   { method: 'POST', url: '/api/v1/acknowledgments/link-0k3f9a?reason=known' },
   { method: 'DELETE', url: '/api/v1/acknowledgments/link-0k3f9a' },
-  { method: 'POST', url: '/api/v1/tickets/berlin', payload: { state: 'granted' } },
   { method: 'POST', url: '/api/v1/cleanup', payload: {} },
   { method: 'POST', url: '/api/v1/daemon/stop' },
   { method: 'POST', url: '/api/v1/handover', payload: { document: 'cluster: nyx', base: 1 } },

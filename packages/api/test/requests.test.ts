@@ -66,7 +66,6 @@ describe('a change', () => {
     [post('/resources/res_ip/stop'), { type: 'stop', resource: 'res_ip' }],
     [post('/resources/nyx-service/start'), { type: 'start', resource: 'nyx-service' }],
     [post('/resources/res_ip/restart'), { type: 'restart', resource: 'res_ip' }],
-    [post('/tickets/berlin', { state: 'standby' }), { type: 'ticket', ticket: 'berlin', state: 'standby' }],
     [post('/cleanup'), { type: 'cleanup', resource: null, node: null }],
     [post('/daemon/stop', { stopServices: true }), { type: 'leave', stopServices: true }],
     [post('/daemon/stop'), { type: 'leave', stopServices: false }],

@@ -36,8 +36,7 @@ export const smallModel = (): ClusterModel => ({
       operations: [],
     },
   ],
-  constraints: { locations: [], colocations: [], orders: [], tickets: [] },
-  tickets: [],
+  constraints: { locations: [], colocations: [], orders: [] },
   history: [
     { node: 'nyx-primary', resource: 'res_ip', operations: [record('monitor', 1, 7), record('start', 2, 0)] },
     { node: 'nyx-secondary', resource: 'res_ip', operations: [record('monitor', 1, 7)] },

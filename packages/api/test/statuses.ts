@@ -177,7 +177,6 @@ export function healthyStatus(change: Partial<StatusView> = {}, known: Known = {
     requiredFeatureLevel: 1,
     observing: null,
     overrides: [],
-    tickets: [],
     witness: null,
     fencing: {
       enabled: true,

@@ -42,7 +42,7 @@ export const COMMAND_HINTS: ReadonlyMap<string, string> = new Map(
     ],
     'resource remove': ['resource delete'],
     'constraint list': ['constraint config', 'constraint show'],
-    'constraint add': ['constraint location', 'constraint colocation', 'constraint order', 'constraint ticket'],
+    'constraint add': ['constraint location', 'constraint colocation', 'constraint order'],
     'constraint remove': ['constraint delete'],
     'node list': ['status nodes'],
     'node fence': ['stonith fence'],

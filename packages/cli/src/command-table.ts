@@ -104,12 +104,6 @@ export const COMMANDS: readonly TableSection[] = [
         ack: state('ack', 'Acknowledge a known warning, or list the problems'),
         unack: state('unack', 'Withdraw an acknowledgment'),
       }),
-      ...entriesOf(() => import('./commands/ticket.ts'), {
-        ticketGrant: state('ticket grant', 'Grant a ticket to this cluster'),
-        ticketRevoke: state('ticket revoke', 'Revoke a ticket'),
-        ticketStandby: state('ticket standby', 'Put a ticket in standby and stop its resources'),
-        ticketActivate: state('ticket activate', 'Take a ticket out of standby'),
-      }),
       ...entriesOf(() => import('./commands/fence.ts'), {
         fence: action('node fence', 'Fence a node immediately'),
         powerOn: action('node power-on', 'Power a fenced node on'),

@@ -107,7 +107,6 @@ const WORDS: Readonly<Record<string, (place: Place) => Promise<Words>>> = {
   MEMBER: async ({ api }) => (await api().status()).resources.flatMap(({ id, group }) => (group === null ? [] : id)),
   DEVICE: async ({ api }) => (await entries()).entryNames(await documentOf(api()), 'fence-device'),
   ALERT: async ({ api }) => (await entries()).entryNames(await documentOf(api()), 'alert'),
-  TICKET: async ({ api }) => (await entries()).ticketNames(await documentOf(api())),
   PROBLEM: async ({ api }) =>
     (await api().status()).verdict.problems.flatMap(({ id, acknowledgeable }) => (acknowledgeable ? id : [])),
   USER: async ({ api }) => (await api().users()).map(({ name }) => name),

@@ -92,7 +92,6 @@ export function statusOfRing(ring: RingStatus, error: NyxError, at: string): Sta
     requiredFeatureLevel: null,
     observing: null,
     overrides: [],
-    tickets: [],
     witness: null,
     fencing: { enabled: true, devices: [], delay: { ms: 0, origin: UNKNOWN, except: [] }, pending: [] },
     nodes: nodesOf(ring),

@@ -28,8 +28,8 @@ const LINES =
   options set concurrent-starts=4; options show; options unset concurrent-starts
   resource add log ocf:heartbeat:Dummy --before db; resource set log --after db; resource set log --no-group --clone
   resource set log --no-clone; resource remove log
-  stop db; constraint add ticket site allows db; constraint list; ticket grant site; ticket standby site; ticket activate site
-  resource add db ocf:heartbeat:Dummy --replace; ticket revoke site; constraint remove ticket site allows db; resource remove db
+  stop db; constraint add locate db prefer alpha; constraint list
+  resource add db ocf:heartbeat:Dummy --replace; constraint remove locate db prefer alpha; resource remove db
   fence-device add spare fence_lab targets=[beta]; fence-device set spare timeout=90s; fence-device unset spare timeout; fence-device list
   fence-device test spare; fence-device remove spare
   alert add chat webhook webhook=https://chat.example.org/x; alert set chat timeout=30s; alert unset chat timeout

@@ -51,10 +51,6 @@ describe('a command that changes the cluster', () => {
       ['maintenance', 'off', 'nyx-primary', 'nyx-service', 'res_ip'],
       { type: 'maintenance', begins: false, nodes: ['nyx-primary'], resources: ['nyx-service', 'res_ip'] },
     ],
-    [['ticket', 'grant', 'berlin'], { type: 'ticket', ticket: 'berlin', state: 'granted' }],
-    [['ticket', 'revoke', 'berlin'], { type: 'ticket', ticket: 'berlin', state: 'revoked' }],
-    [['ticket', 'standby', 'berlin'], { type: 'ticket', ticket: 'berlin', state: 'standby' }],
-    [['ticket', 'activate', 'berlin'], { type: 'ticket', ticket: 'berlin', state: 'active' }],
     [['cleanup'], { type: 'cleanup', resource: null, node: null }],
     [['cleanup', 'res_ip', '--node', 'nyx-primary'], { type: 'cleanup', resource: 'res_ip', node: 'nyx-primary' }],
     [

@@ -7,7 +7,6 @@ import { nyxctlBed, runHere } from './nyxctl-bed.ts';
 
 const bed = nyxctlBed();
 const DOCUMENT = `fencing: { power: { agent: fence_apc } }
-constraints: [{ ticket: site, allows: nyx-service }]
 alerts: { chat: { to: mail } }
 `;
 bed.service.documents = [
@@ -53,8 +52,6 @@ describe('completion', () => {
     [['node', 'fence', 'nyx-primary', '--confirm=nyx-p'], ['--confirm=nyx-primary']],
     [['fence-device', 'test', ''], ['power']],
     [['alert', 'remove', ''], ['chat']],
-    [['ticket', 'grant', ''], ['site']],
-    [['ticket', 'revoke', ''], ['site']],
     [
       ['what-if', '--graph', ''],
       ['dot', 'json'],

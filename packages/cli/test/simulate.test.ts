@@ -101,7 +101,6 @@ describe('invalid input is rejected with a clear message', () => {
     [['--config', 'draft.yaml'], 2],
     [['node eest down'], 4],
     [['--op-fail=wbe_start_0@east=1'], 4],
-    [['ticket paris granted'], 4],
   ])('%j', async (argv, exit) => {
     const { code, stdout, stderr } = await runHere('what-if', '--cib', cib, ...argv);
     expect([code, stdout]).toEqual([exit, argv.includes('--json') ? expect.stringContaining('NYX_CLI_USAGE') : '']);

@@ -47,7 +47,6 @@ export const picture = (change: Partial<StatusView> = {}): StatusView => ({
   requiredFeatureLevel: 1,
   observing: null,
   overrides: [],
-  tickets: [],
   witness: null,
   fencing: { enabled: true, devices: [], delay: { ms: 0, origin: '', except: [] }, pending: [] },
   nodes: [node('alpha', 1), node('beta', 2)],

@@ -52,17 +52,6 @@ export const RemoteCredential = Type.Object({
 });
 export type RemoteCredential = Static<typeof RemoteCredential>;
 
-/**
- * The states that a ticket can be set to. A ticket in standby stays granted, but its dependent resources are stopped.
- */
-export const TicketState = Type.Union([
-  Type.Literal('granted'),
-  Type.Literal('revoked'),
-  Type.Literal('standby'),
-  Type.Literal('active', { description: 'Takes the ticket out of standby.' }),
-]);
-export type TicketState = Static<typeof TicketState>;
-
 /** Commands that move all resources off a node are refused if that would stop a service, unless this is true. */
 const StopServices = Type.Boolean({ description: 'Proceed even if a service would have no node left to run on.' });
 
@@ -122,12 +111,6 @@ export const ClusterCommand = Type.Union(
       { description: 'Acknowledge a problem of the verdict. `summary` describes it in the event log.' },
     ),
     Type.Object({ type: Type.Literal('unacknowledge'), id: Type.String() }),
-    Type.Object(
-      { type: Type.Literal('ticket'), ticket: Type.String(), state: TicketState },
-      {
-        description: 'Set the state of a ticket. Resources that depend on the ticket run only while it is granted.',
-      },
-    ),
     Type.Object({
       type: Type.Literal('cleanup'),
       skipsFenceDevices: Type.Optional(

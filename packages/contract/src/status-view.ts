@@ -408,9 +408,6 @@ export const StatusView = Named('StatusView', {
   overrides: Type.Array(Ref(Override), {
     description: 'The active overrides: maintenance mode, stopped resources and promotion restrictions.',
   }),
-  tickets: Type.Array(Type.Object({ id: Type.String(), granted: Type.Boolean(), standby: Type.Boolean() }), {
-    description: 'The tickets named in constraints.',
-  }),
   fencing: Ref(FencingStatus),
   witness: Nullable(Ref(WitnessStatus)),
   nodes: Type.Array(Ref(NodeStatus)),

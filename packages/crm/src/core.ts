@@ -10,7 +10,7 @@ export {
   settingsOfNode,
   stoppingBefore,
 } from '@nyx/config';
-export type { ClusterCommand, JournalEntry, StatusView, TicketState } from '@nyx/contract';
+export type { ClusterCommand, JournalEntry, StatusView } from '@nyx/contract';
 export { fencingGracePeriodOf } from './dc/fencing/delay.ts';
 export type {
   AgentWork,
@@ -56,7 +56,6 @@ export { mayTakeOver, unmanagedBy } from './replicated/state/overrides.ts';
 export type { ReportingData } from './replicated/state/reporting-data.ts';
 export { withLatestEvents } from './replicated/state/reporting-data.ts';
 export { safetyData } from './replicated/state/state-digest.ts';
-export { ticketChanges } from './replicated/state/tickets.ts';
 export { messageOf, type StoredEntry } from './reporting/catalog.ts';
 export { renderPhrase } from './reporting/phrases.ts';
 export { withVerdict } from './status/verdict/verdict.ts';

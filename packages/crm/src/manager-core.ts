@@ -398,9 +398,6 @@ export class ManagerCore {
       case 'written':
       case 'state-written':
         return this.#submissions.take(consequence, view, this.#effects);
-      case 'ticket-written':
-        if (consequence.node === this.#options.self.name) this.#submissions.take(consequence, view, this.#effects);
-        return;
       case 'component-changed':
         this.#submissions.take(consequence, view, this.#effects);
         return this.#disk.take(consequence, this.#replica, this.#effects);

@@ -40,27 +40,12 @@ const WITHIN = changed('the constraint is omitted because a group already coloca
 
 export function convertConstraints(
   conversion: ConstraintConversion,
-  { locations, colocations, orders, tickets }: ClusterModel['constraints'],
+  { locations, colocations, orders }: ClusterModel['constraints'],
 ): readonly ConstraintConfiguration[] {
   const converted: ConstraintConfiguration[] = [
     ...locations.flatMap((each) => convertLocation(conversion, each)),
     ...colocations.flatMap((each) => convertColocation(conversion, each)),
     ...orders.flatMap((each) => convertOrder(conversion, each)),
-    ...tickets.flatMap((each): readonly ConstraintConfiguration[] => {
-      const subject = conversion.subject(each.resource);
-      const role = subject && roleOf(each.role, subject.hasRoles);
-      if (!subject || role === undefined) return decide(conversion, each.id, GONE);
-      return [
-        {
-          kind: 'ticket',
-          id: each.id,
-          ticket: each.ticket,
-          resource: resourceId(subject.name),
-          role,
-          onLoss: each.lossPolicy,
-        },
-      ];
-    }),
   ];
   return withoutRepetition(converted);
 }

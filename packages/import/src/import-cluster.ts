@@ -77,7 +77,7 @@ export function hostNamesToImport({ cib, corosync }: Pick<ImportInput, 'cib' | '
   return [...conf.nodes.flatMap(({ links }) => links), ...unlisted.map(({ name }) => name)];
 }
 
-/** Imports the cluster. Throws `NYX_SCHEDULER_INVALID_CIB` if the CIB cannot be parsed. */
+/** Imports the cluster. Throws like `readCib` if the CIB cannot be parsed or uses tickets. */
 export function importCluster(input: ImportInput): ImportedCluster {
   const { cib, corosync, beside, nowMs, timeZone: zone = { name: 'UTC', assumed: true } } = input;
   // The account below names bundles, remote nodes and guest nodes as blockers, together with all other findings.
@@ -163,9 +163,9 @@ export function bothModels(
   imported: ClusterModel,
 ): readonly [before: ClusterModel, after: ClusterModel] {
   const devices = new Set(written.resources.flatMap(fenceDevicesIn).map(({ id }) => id));
-  const { nowMs, quorate, failCounts, tickets, dc } = written;
+  const { nowMs, quorate, failCounts, dc } = written;
   const history = written.history.filter(({ resource }) => !devices.has(resource.replace(/:\d+$/, '')));
-  const past = { nowMs, quorate, history, failCounts, tickets, ...(dc === undefined ? {} : { dc }) };
+  const past = { nowMs, quorate, history, failCounts, ...(dc === undefined ? {} : { dc }) };
   const shared = withSharedNames(written);
   const before: ClusterModel = {
     ...shared,

@@ -145,7 +145,6 @@ const ELEMENTS: Readonly<Record<string, Table>> = {
     'first-action': TAKEN,
     'then-action': TAKEN,
   },
-  rsc_ticket: { rsc: TAKEN, ticket: TAKEN, 'rsc-role': TAKEN, 'loss-policy': TAKEN },
   resource_set: {
     sequential: TAKEN,
     'require-all': TAKEN,

@@ -1,4 +1,4 @@
-/** Tests that the import names the resources that the scheduler refuses, instead of failing on them. */
+/** Tests the import of the CIBs that the scheduler refuses. */
 import { expect, it } from 'vitest';
 import { smallCib } from '../../scheduler/test/small-cib.ts';
 import { importCluster } from '../src/import-cluster.ts';
@@ -22,5 +22,16 @@ it('names a bundle, a remote node and a guest node as blockers, and the constrai
       expect.stringContaining('blocking <primitive> vm: Nyx does not support guest nodes'),
       expect.stringContaining('changed <rsc_location> home: the constraint is omitted'),
     ]),
+  );
+});
+
+it('produces no configuration from a CIB with a ticket', () => {
+  const cib = smallCib({
+    nodes: ['n1', 'n2'],
+    resources: '<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/>',
+    constraints: '<rsc_ticket id="t" ticket="site" rsc="web"/>',
+  });
+  expect(() => importCluster({ cib, corosync: null, beside: false, nowMs: 0, addresses: new Map() })).toThrow(
+    '"t" is a ticket constraint',
   );
 });

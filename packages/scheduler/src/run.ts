@@ -10,7 +10,6 @@ import { applyCriteria } from './constraints/criteria.ts';
 import { applyFabricFencing } from './constraints/fabric-fencing.ts';
 import { applyHealth } from './constraints/health.ts';
 import { addOrderConstraints, orderAntiColocated } from './constraints/order.ts';
-import { addTicketConstraints } from './constraints/ticket.ts';
 import type { ClusterModel } from './model/cluster-model.ts';
 import { applyOrderings } from './ordering/apply.ts';
 import { keepOrder } from './ordering/keep-order.ts';
@@ -27,7 +26,6 @@ export function run(model: ClusterModel, placementRules?: PlacementRules): Clust
     applyHealth(cluster, node);
     applyFabricFencing(cluster, node);
   }
-  addTicketConstraints(cluster);
   addColocationConstraints(cluster);
   orderAntiColocated(cluster);
   addOrderConstraints(cluster);

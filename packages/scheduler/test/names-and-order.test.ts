@@ -96,7 +96,7 @@ describe('the plan does not depend on the order of', () => {
     expect(different((model) => ({ ...model, nodes: reversed(model.nodes) }), decisions)).toEqual([]);
   }, 600_000);
 
-  it.each(['locations', 'colocations', 'tickets'] as const)(
+  it.each(['locations', 'colocations'] as const)(
     'constraints: %s',
     (section) => {
       const change = (model: ClusterModel): ClusterModel => ({
@@ -123,10 +123,9 @@ describe('the plan does not depend on the order of', () => {
     expect(different(change, view)).toEqual([]);
   }, 600_000);
 
-  it('tickets, fail counts or history records', () => {
+  it('fail counts or history records', () => {
     const change = (model: ClusterModel): ClusterModel => ({
       ...model,
-      tickets: reversed(model.tickets),
       failCounts: reversed(model.failCounts),
       history: model.history.map((entry) => ({ ...entry, operations: reversed(entry.operations) })),
     });

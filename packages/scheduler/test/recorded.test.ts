@@ -12,7 +12,7 @@ import { expandOutline } from '../tools/recorded/outline.ts';
 const cases = readCases();
 
 it('has all recorded cases', () => {
-  expect(cases.length).toBeGreaterThanOrEqual(150);
+  expect(cases.length).toBeGreaterThanOrEqual(136);
   expect(cases.map(({ name }) => name)).toEqual(expect.arrayContaining(Object.keys(RECORDED_DIFFERENCES)));
 });
 

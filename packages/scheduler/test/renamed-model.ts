@@ -23,7 +23,7 @@ export const withoutMarks = (value: unknown): string =>
 
 /** Returns the model with every constraint, rule and resource set renamed. */
 export function withOtherConstraintIds(model: ClusterModel): ClusterModel {
-  const { locations, colocations, orders, tickets } = model.constraints;
+  const { locations, colocations, orders } = model.constraints;
   const sets = (all: readonly ResourceSet[]): readonly ResourceSet[] =>
     all.map((set) => ({ ...set, id: marked(set.id) }));
   const constraints: ConstraintsModel = {
@@ -38,7 +38,6 @@ export function withOtherConstraintIds(model: ClusterModel): ClusterModel {
     orders: orders.map((each) =>
       'sets' in each ? { ...each, id: marked(each.id), sets: sets(each.sets) } : { ...each, id: marked(each.id) },
     ),
-    tickets: tickets.map((each) => ({ ...each, id: marked(each.id) })),
   };
   return { ...model, constraints };
 }
@@ -144,7 +143,7 @@ function renamedCondition(condition: Condition): Condition {
   return isName ? { ...condition, value: marked(condition.value) } : condition;
 }
 
-function renamedConstraints({ locations, colocations, orders, tickets }: ConstraintsModel): ConstraintsModel {
+function renamedConstraints({ locations, colocations, orders }: ConstraintsModel): ConstraintsModel {
   const sets = (all: readonly ResourceSet[]): readonly ResourceSet[] =>
     all.map((set) => ({ ...set, resources: set.resources.map(marked) }));
   return {
@@ -164,6 +163,5 @@ function renamedConstraints({ locations, colocations, orders, tickets }: Constra
         ? { ...each, sets: sets(each.sets) }
         : { ...each, first: marked(each.first), then: marked(each.then) },
     ),
-    tickets: tickets.map((each) => ({ ...each, resource: marked(each.resource) })),
   };
 }

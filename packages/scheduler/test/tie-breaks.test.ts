@@ -21,8 +21,7 @@ const cluster = (resources: readonly ResourceModel[], more: Partial<ClusterModel
   nodes: NODES.map((name, index) => member(name, String(index + 1))),
   fenceDevices: [],
   resources,
-  constraints: { locations: [], colocations: [], orders: [], tickets: [] },
-  tickets: [],
+  constraints: { locations: [], colocations: [], orders: [] },
   history: [],
   failCounts: [],
   inFlight: [],
@@ -41,7 +40,7 @@ const clone = (child: PrimitiveModel, meta: Readonly<Record<string, string>>): C
 });
 
 const constrained = (constraints: Partial<ClusterModel['constraints']>): Pick<ClusterModel, 'constraints'> => ({
-  constraints: { locations: [], colocations: [], orders: [], tickets: [], ...constraints },
+  constraints: { locations: [], colocations: [], orders: [], ...constraints },
 });
 
 const at = (resource: string, node: string, score: number) => ({ id: `${resource} at ${node}`, resource, node, score });

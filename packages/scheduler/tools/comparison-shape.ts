@@ -30,7 +30,7 @@ export function caseClockMs(folder: string | null): number {
 export const clockMs = (value: number | string): number =>
   typeof value === 'number' ? value * 1000 : (parseMoment(value) ?? 0);
 
-/** Returns the model of a CIB, or `null` if the reader refuses it for a bundle, a remote node or a guest node. */
+/** Returns the model of a CIB, or `null` if the reader refuses it for a bundle, a remote node, a guest node or a ticket. */
 export function modelInScope(cib: string, nowMs: number): ClusterModel | null {
   try {
     return readCib(cib, { nowMs });

@@ -86,8 +86,6 @@ const CASES: readonly (readonly [constraints: string, log: string, rule?: string
   ['{ order: [a, b], symmetrical: false }', `${UP}; stop a@1; settled; start a@1; settled`],
   [CHAIN, `${BESIDE}; stop c@1 = 1; stop a@1`, 'stop-order'],
   [CHAIN, `${BESIDE}; stop c@1 = 1; inquorate 1; stop a@1`],
-  [`${CHAIN}, { ticket: site, allows: a }`, `${BESIDE}; stop c@1 = 1; stop a@1`],
-  [`${CHAIN}, { ticket: site, allows: a }`, `${BESIDE}; stop c@1; stop a@1`, 'stop-order'],
   [CHAIN, `${BESIDE}; unmanage c; stop a@1`, 'stop-order'],
   [CHAIN, `${UP}; start c@2; unmanage c; stop a@1`],
   [CHAIN, `${UP}; start c@3; unmanage c; stop a@1`, 'stop-order'],

@@ -17,7 +17,7 @@ const documents = [
   ...draw('votes', 5),
   ...draw('alerts', 5),
   ...draw('settings', 300),
-  ...draw('tickets', 40),
+  ...draw('on-fail', 40),
 ];
 const excused = Object.keys({ ...IRRELEVANT, ...NOT_SUPPORTED });
 const isWithin = (item: string, key: string): boolean =>

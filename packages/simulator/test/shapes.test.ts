@@ -36,7 +36,6 @@ test.each([
   /separate: /,
   /avoid: reach/,
   /score-attribute: /,
-  /ticket: /,
 ])('some shape matches %s', (pattern) => {
   expect(DOCUMENTS.some((document) => pattern.test(document))).toBe(true);
 });

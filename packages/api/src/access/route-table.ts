@@ -97,7 +97,6 @@ export const ROUTE_TABLE: Readonly<Record<string, Access>> = {
   'POST /api/v1/report': 'administrator',
   'POST /api/v1/fence-devices/:id/test': 'administrator',
   'POST /api/v1/alerts/:id/test': 'administrator',
-  'POST /api/v1/tickets/:ticket': 'administrator',
   'POST /api/v1/handover': 'administrator',
   'POST /api/v1/handover/steps': 'administrator',
   'POST /api/v1/handover/plan': 'administrator',

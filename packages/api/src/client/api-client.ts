@@ -43,7 +43,6 @@ import type {
   SimulationRequest,
   StatusView,
   TestReport,
-  TicketState,
   User,
   UserRole,
   WhatIfAnswer,
@@ -159,8 +158,6 @@ export interface ApiClient {
   /** `stop` stops the resource and keeps it stopped, `start` allows it to run again, and `restart` restarts it. */
   hold(verb: 'stop' | 'start' | 'restart', resource: string, wait: Wait | null): Promise<CommandAnswer>;
   move(resource: string, node: string | null, wait: Wait | null): Promise<CommandAnswer>;
-  /** Sets the state of a ticket. A constraint must refer to `ticket`. */
-  ticket(ticket: string, state: TicketState, wait: Wait | null): Promise<CommandAnswer>;
   /** Acknowledges a problem of the verdict. The client must have a reason. */
   acknowledge(id: string): Promise<CommandAnswer>;
   unacknowledge(id: string): Promise<CommandAnswer>;
@@ -522,7 +519,6 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
     move: (resource, node, wait) => change(`/api/v1/resources/${segment(resource)}/move`, { node }, wait),
     acknowledge: (id) => change(`/api/v1/acknowledgments/${segment(id)}`, undefined, null),
     unacknowledge: (id) => change(`/api/v1/acknowledgments/${segment(id)}`, undefined, null, 'DELETE'),
-    ticket: (ticket, state, wait) => change(`/api/v1/tickets/${segment(ticket)}`, { state }, wait),
     cleanup: (resource, node, wait) =>
       change(resource === null ? '/api/v1/cleanup' : `/api/v1/resources/${segment(resource)}/cleanup`, { node }, wait),
     ...localNodeCalls(transport, change),

@@ -15,7 +15,7 @@ export const simulationRoutes: RoutePlugin = async (app, { service }) => {
       bodyLimit: REQUEST_BYTES_MAX,
       schema: {
         operationId: 'simulate',
-        summary: 'Simulate changes to nodes, operations, tickets or attributes',
+        summary: 'Simulate changes to nodes, operations or attributes',
         description:
           "Runs the scheduler on this node's view of the cluster with the assumed changes. With `run`, simulates the resulting " +
           'plans until no actions are left. Changes nothing.',

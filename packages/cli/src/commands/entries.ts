@@ -303,7 +303,7 @@ function givenConstraint(text: string): string {
   if (first.startsWith('{') || SETTINGS.constraint.includes(first)) return text;
   throw new UsageError(
     `A constraint cannot start with "${first}".`,
-    'Start with one of: locate, colocate, separate, order, ticket.',
+    'Start with one of: locate, colocate, separate, order.',
   );
 }
 

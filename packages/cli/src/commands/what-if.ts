@@ -78,7 +78,7 @@ export const whatIfCommand: Command = {
     'CHANGE is one of: node NODE up|down|lost|standby|unstandby|maintenance|managed|leaving|fenced; ' +
       'RESOURCE failed on NODE; OP@NODE=CODE; cleanup RESOURCE [on NODE]; move RESOURCE to NODE; remove constraint ID (in nyx.yaml: its number); ' +
       'set RESOURCE|NODE|cluster NAME=VALUE; unset NODE NAME; utilization RESOURCE|NODE NAME=NUMBER; quorum lost|gained; ' +
-      'witness down (only in the summary of a live cluster); ticket TICKET granted|revoked|standby|active. ' +
+      'witness down (only in the summary of a live cluster). ' +
       'Join several changes with "and", or quote each one.',
     'The answer is a summary. Without CHANGE, with --transition or an option below it, or with --at on a live cluster, it shows ' +
       'the transitions instead, like crm_simulate. With --run, the exit code is 1 if actions remain after the last one.',

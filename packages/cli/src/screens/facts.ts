@@ -96,14 +96,6 @@ function quorumText(status: StatusView): string {
   return `${quorate ? 'quorate' : 'NOT QUORATE'}: ${printable(reason)}${wait}`;
 }
 
-function ticketFacts({ tickets }: StatusView, columns: number, styles: Styles): string[] {
-  const words = tickets.map(
-    ({ id, granted, standby }) =>
-      `${printable(id)} ${granted ? 'granted' : 'not granted'}${standby ? ', in standby' : ''}`,
-  );
-  return words.length === 0 ? [] : fact('Tickets', words.join('; '), columns, styles);
-}
-
 /** Formats the state of each DRBD volume: which replicas are up to date and which are not. */
 function replicaFacts({ replicas }: StatusView, columns: number, styles: Styles): string[] {
   return [...Map.groupBy(replicas, ({ resource }) => resource)].flatMap(([resource, all]) => {
@@ -153,7 +145,6 @@ export function factLines(status: StatusView, columns: number, styles: Styles): 
     ...fact('DC', status.dc ?? 'none', columns, styles, status.dc === null ? styles.warn : undefined),
     ...fact('Config', configuration, columns, styles, version === 0 ? styles.warn : undefined),
     ...(release === null ? [] : fact('Nyx', printable(release), columns, styles)),
-    ...ticketFacts(status, columns, styles),
     ...replicaFacts(status, columns, styles),
     ...witnessFacts(status, columns, styles),
     // Until the cluster exists, the status knows nothing of the devices in this node's file.

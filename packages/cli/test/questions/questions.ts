@@ -144,15 +144,6 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
       ['why', 'web', 'alpha'],
     ],
   },
-  'ticket elsewhere': {
-    cluster: {
-      nodes: TWO,
-      resources: web,
-      constraints: '<rsc_ticket id="web-needs-paris" rsc="web" ticket="paris" loss-policy="stop"/>',
-      tickets: '<ticket_state id="paris" granted="false"/>',
-    },
-    asked: [['why', 'web']],
-  },
   'insufficient capacity': {
     cluster: {
       nodes: { alpha: { capacity: { memory: 4096 } }, beta: { capacity: { memory: 2048 } } },

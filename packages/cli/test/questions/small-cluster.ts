@@ -43,7 +43,6 @@ export interface SmallCluster {
   readonly runs?: Readonly<Record<string, readonly string[]>>;
   readonly promoted?: Readonly<Record<string, string>>;
   readonly failures?: readonly SmallFailure[];
-  readonly tickets?: string;
   readonly quorate?: boolean;
 }
 
@@ -147,6 +146,6 @@ export function smallCluster(cluster: SmallCluster): string {
     <constraints>${cluster.constraints ?? ''}</constraints>
     <rsc_defaults><meta_attributes id="defaults">${pairs('default', cluster.defaults ?? {})}</meta_attributes></rsc_defaults>
   </configuration>
-  <status>${states.join('')}<tickets>${cluster.tickets ?? ''}</tickets></status>
+  <status>${states.join('')}</status>
 </cib>`;
 }

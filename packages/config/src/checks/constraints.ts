@@ -35,7 +35,6 @@ export function checkConstraints(context: CheckContext): void {
       checkEach(checks, [...path, 'colocate'], constraint.colocate, 'with', constraint);
     else if ('separate' in constraint)
       checkEach(checks, [...path, 'separate'], constraint.separate, 'from', constraint);
-    else if ('ticket' in constraint) checkTicket(checks, path, constraint);
     else checkLocation(checks, path, constraint as PartialLocation);
   }
   checkOrderLoops(context);
@@ -75,22 +74,6 @@ function subjectsAt(path: Path, written: string | readonly (string | undefined)[
   if (written === undefined) return [];
   if (typeof written === 'string') return [{ path, text: written }];
   return readItems(written).map(([index, text]) => ({ path: [...path, index] as Path, text }));
-}
-
-function checkTicket(
-  checks: ConstraintChecks,
-  path: Path,
-  { ticket, allows }: Extract<PartialConstraint, { readonly ticket?: unknown }>,
-): void {
-  for (const subject of subjectsAt([...path, 'allows'], allows)) {
-    isKnown(checks, subject.path, named(subject.text));
-    checkOnce(
-      checks,
-      path,
-      JSON.stringify(['ticket', ticket, instancesNamed(subject.text)]),
-      t`the same ticket and resource`,
-    );
-  }
 }
 
 function checkLocation(checks: ConstraintChecks, path: Path, constraint: PartialLocation): void {

@@ -4,7 +4,6 @@ import {
   type ConfiguredColocation,
   type ConfiguredLocation,
   type ConfiguredOrder,
-  type ConfiguredTicket,
   type ConstraintConfiguration,
   type OrderedStage,
   SCORE_INFINITY,
@@ -22,7 +21,6 @@ export function toConstraints(value: ConstraintValue, index: number): readonly C
   const id = String(index + 1);
   if ('order' in value) return [order(id, value)];
   if ('locate' in value) return textsOf(value.locate).map((text) => location(id, value, text));
-  if ('ticket' in value) return textsOf(value.allows).map((text) => ticket(id, value, text));
   return textsOf('colocate' in value ? value.colocate : value.separate).map((text) => colocation(id, value, text));
 }
 
@@ -97,17 +95,5 @@ function order(id: string, value: Extract<ConstraintValue, { order: unknown }>):
     stages,
     strictness,
     symmetrical: value.symmetrical ?? strictness !== 'serialize',
-  };
-}
-
-function ticket(id: string, value: Extract<ConstraintValue, { ticket: unknown }>, subject: string): ConfiguredTicket {
-  const { resource, role } = instances(subject);
-  return {
-    kind: 'ticket',
-    id,
-    ticket: value.ticket,
-    resource,
-    role,
-    onLoss: value['on-loss'] ?? 'stop',
   };
 }

@@ -295,10 +295,6 @@ function constraintEntry(constraint: ConstraintConfiguration): DocumentPart {
         symmetrical: unless(strictness !== 'serialize', symmetrical),
       });
     }
-    case 'ticket': {
-      const { ticket, resource, role, onLoss } = constraint;
-      return entries({ ticket, allows: named(resource, role), 'on-loss': unless('stop', onLoss) });
-    }
   }
 }
 

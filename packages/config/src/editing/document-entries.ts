@@ -251,7 +251,3 @@ export function flowText(value: unknown): string {
 /** Returns the names of the fence devices or alerts in a configuration. */
 export const entryNames = (document: string, noun: 'fence-device' | 'alert'): readonly string[] =>
   Object.keys(below(readValue(document), SECTIONS[noun]));
-
-/** Returns the tickets that the configuration's constraints refer to. */
-export const ticketNames = (document: string): readonly string[] =>
-  constraintsIn(readValue(document)).flatMap((constraint) => (isTree(constraint) ? textsIn(constraint.ticket) : []));

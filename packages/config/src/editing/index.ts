@@ -11,7 +11,6 @@ export {
   isTree,
   type Noun,
   removal,
-  ticketNames,
   unknownEntry,
   writtenValue,
 } from './document-entries.ts';

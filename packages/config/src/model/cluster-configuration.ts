@@ -14,7 +14,6 @@ import type {
   OnFail,
   OrderedOperation,
   PlacementStrategy,
-  TicketConstraint,
 } from '@nyx/scheduler';
 import type { ALERT_EVENTS } from './alert-events.ts';
 import type { WitnessConfiguration } from './witness-settings.ts';
@@ -340,19 +339,7 @@ export interface ConfiguredOrder {
   readonly symmetrical: boolean;
 }
 
-/** A ticket constraint: the resource runs only while the ticket is granted. */
-export interface ConfiguredTicket {
-  readonly kind: 'ticket';
-  /** The constraint's number in the file. Entries expanded from one constraint share it. */
-  readonly id: string;
-  readonly ticket: string;
-  readonly resource: ResourceId;
-  /** If set, the constraint applies only to instances in this role. */
-  readonly role: InstanceRole | null;
-  readonly onLoss: TicketConstraint['lossPolicy'];
-}
-
-export type ConstraintConfiguration = ConfiguredLocation | ConfiguredColocation | ConfiguredOrder | ConfiguredTicket;
+export type ConstraintConfiguration = ConfiguredLocation | ConfiguredColocation | ConfiguredOrder;
 
 /** Cluster-wide settings for choosing nodes. */
 export interface PlacementConfiguration {

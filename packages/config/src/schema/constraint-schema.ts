@@ -136,25 +136,4 @@ const Order = Mapping(
   { description: 'An order constraint: the sequence in which resources start or stop.', nyx: { chosenBy: 'order' } },
 );
 
-const Ticket = Mapping(
-  {
-    ticket: Text(
-      'attribute-name',
-      'The name of the ticket, which only one site of a multi-site cluster holds at a time.',
-    ),
-    allows: Subjects,
-    'on-loss': Type.Optional(
-      OneOf(
-        ['stop', 'demote', 'fence', 'freeze'],
-        'What happens to the resources when the ticket is revoked: `stop` (the default), `demote`, `fence` their nodes, or `freeze` (keep them running).',
-      ),
-    ),
-  },
-  {
-    description:
-      'A ticket constraint: resources that run only while a ticket is granted. Experimental: any release may change or remove it.',
-    nyx: { chosenBy: 'ticket' },
-  },
-);
-
-export const Constraint = Type.Union([Location, Colocation, Separation, Order, Ticket]);
+export const Constraint = Type.Union([Location, Colocation, Separation, Order]);

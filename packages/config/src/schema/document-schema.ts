@@ -477,7 +477,7 @@ const sections = {
   ),
   constraints: Type.Optional(
     Type.Array(Constraint, {
-      description: 'Location, colocation, order and ticket constraints.',
+      description: 'Location, colocation and order constraints.',
       maxItems: LIMITS.constraints,
     }),
   ),

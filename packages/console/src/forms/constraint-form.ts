@@ -103,9 +103,9 @@ export function constraintForm(
 ): FormModel {
   const { t } = context;
   const form = new ConstraintFields(context, existing?.value ?? {});
-  const type = existing
-    ? (Object.keys(t.constraintTypes).find((key) => key in existing.value) ?? 'allows')
-    : form.add({ key: 'type', label: t.constraintType, initial: 'locate', choices: Object.entries(t.constraintTypes) });
+  const type =
+    Object.keys(t.constraintTypes).find((key) => existing && key in existing.value) ??
+    form.add({ key: 'type', label: t.constraintType, initial: 'locate', choices: Object.entries(t.constraintTypes) });
   if (type === 'order') addOrder(form, resource);
   else form.resource(type, t.nouns.resource, resource);
   if (type === 'locate') addLocation(form);

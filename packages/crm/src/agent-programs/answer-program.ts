@@ -15,7 +15,6 @@ import {
 import { claimLatestData, releaseLatestData } from './replication-programs.ts';
 import { crmResource, crmSimulate } from './resource-programs.ts';
 import { crmStatus } from './status-program.ts';
-import { ticketProgram } from './ticket-program.ts';
 
 const PROGRAMS: ReadonlyMap<string, AgentProgram> = new Map([
   ['attrd_updater', attributeUpdater],
@@ -28,7 +27,6 @@ const PROGRAMS: ReadonlyMap<string, AgentProgram> = new Map([
   ['crm_node', crmNode],
   ['crm_resource', crmResource],
   ['crm_simulate', crmSimulate],
-  ['crm_ticket', ticketProgram],
   ['drbd-fence-peer', claimLatestData],
   ['drbd-unfence-peer', releaseLatestData],
   ['pacemakerd', versionProgram],
@@ -39,7 +37,7 @@ const PROGRAMS: ReadonlyMap<string, AgentProgram> = new Map([
  * Programs that need a running Pacemaker and that Nyx does not provide. Their calls reach the manager too, so that it can
  * report them.
  */
-const REFUSED_PROGRAMS = ['crm', 'crm_shadow', 'crm_standby', 'crm_verify', 'crmadmin', 'pcs'];
+const REFUSED_PROGRAMS = ['crm', 'crm_shadow', 'crm_standby', 'crm_ticket', 'crm_verify', 'crmadmin', 'pcs'];
 
 /** The command names that agents can call. */
 export const PROGRAM_NAMES: readonly string[] = [...PROGRAMS.keys(), ...REFUSED_PROGRAMS];

@@ -102,7 +102,6 @@ const SCOPE_WORDS: Readonly<Record<AgentAttribute['scope'], string>> = {
   private: 'status',
   cluster: 'crm_config',
   utilization: 'resources',
-  ticket: 'tickets',
 };
 
 /**

@@ -19,10 +19,10 @@ export interface OptionSpec {
 export class Options {
   readonly #given: ReadonlyMap<string, string>;
   /** All options in command-line order, including repeated ones. */
-  readonly inOrder: readonly (readonly [meaning: string, value: string])[];
+  readonly #inOrder: readonly (readonly [meaning: string, value: string])[];
 
-  constructor(inOrder: Options['inOrder']) {
-    this.inOrder = inOrder;
+  constructor(inOrder: readonly (readonly [meaning: string, value: string])[]) {
+    this.#inOrder = inOrder;
     this.#given = new Map(inOrder);
   }
 
@@ -36,7 +36,7 @@ export class Options {
 
   /** Returns whichever of these options appears last on the command line. */
   last(...meanings: readonly string[]): string | undefined {
-    return this.inOrder.findLast(([meaning]) => meanings.includes(meaning))?.[0];
+    return this.#inOrder.findLast(([meaning]) => meanings.includes(meaning))?.[0];
   }
 
   /** Returns the value of a required option. Throws a usage error if the option is missing or empty. */

@@ -25,7 +25,6 @@ import {
 import { type ConfiguredState, findNode, onlineNames } from '../replicated/state/cluster-state.ts';
 import { type InstanceKey, instancesOn } from '../replicated/state/instance.ts';
 import { makesRun, mayRunAt, mayRunOn, stateOf } from '../replicated/state/instance-queries.ts';
-import { ticketModels } from '../replicated/state/tickets.ts';
 import { readyActions, type Shortcut } from './planning/next-steps.ts';
 import { awaitsReprobe } from './planning/reprobe-waits.ts';
 import { withShutdownStops } from './planning/shutdown-stops.ts';
@@ -178,18 +177,14 @@ function monitorsBehindWithheldProbes(
 export type FrozenView = Partition & { readonly quorate: boolean };
 
 /**
- * Whether an action of this kind may run on `node` in a frozen cluster. A resource is stopped only if another node or
- * site may be about to start it: after a loss of quorum or of a ticket, or when its node shuts down.
+ * Whether an action of this kind may run on `node` in a frozen cluster. A resource is stopped only if another node
+ * may be about to start it: after a loss of quorum, or when its node shuts down.
  */
 export function mayRunWhileFrozen(view: FrozenView, kind: string, node: string | null): boolean {
   if (kind === 'probe' || kind === 'monitor') return true;
   if (kind !== 'stop' && kind !== 'demote' && kind !== 'shutdown') return false;
-  const { state, configuration, partitionRole, quorate } = view;
-  if (!quorate || partitionRole === 'non-primary' || (node !== null && isLeaving(findNode(state, node)))) return true;
-  const held = ticketModels(state.agentAttributes).filter(({ granted, standby }) => granted && !standby);
-  return (configuration?.constraints ?? []).some(
-    (each) => each.kind === 'ticket' && !held.some(({ id }) => id === each.ticket),
-  );
+  const { state, partitionRole, quorate } = view;
+  return !quorate || partitionRole === 'non-primary' || (node !== null && isLeaving(findNode(state, node)));
 }
 
 /** A fabric-fenced node is treated like one without quorum, and shuts down only after all its probes. */

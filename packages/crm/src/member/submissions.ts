@@ -246,7 +246,7 @@ const describeStops = ({ stopped, demoted }: EndedResources): readonly string[] 
 /** A request whose effect or cancellation is not yet on every disk. */
 interface Unwritten {
   /** The answer if enough disks have it. Otherwise the answer is `answerWithoutDisks`. */
-  readonly answer: Answer | { readonly writeId: string };
+  readonly answer: Answer;
   readonly answerWithoutDisks: Refusal;
   /** A revision of the state that includes the effect. */
   readonly revision: number;
@@ -257,12 +257,6 @@ interface Unwritten {
   readonly needsRecord: boolean;
   awaited: readonly string[];
   readonly durableOn: Set<string>;
-}
-
-/** Answers a command or an agent's ticket write, with `refusal` if there is one and otherwise as decided. */
-function reply(commandId: string, { answer }: Unwritten, refusal: Refusal | null, effects: Effects): void {
-  if ('writeId' in answer) effects.attributesWritten.push({ writeId: answer.writeId, refusal });
-  else effects.replies.push(refusal === null ? { commandId, ...answer } : { commandId, refusal });
 }
 
 export class Submissions {
@@ -294,13 +288,6 @@ export class Submissions {
       case 'component-changed':
         for (const [commandId, request] of this.#unwritten) this.#awaitDisks(commandId, request, view, true);
         return;
-      case 'ticket-written': {
-        const { writeId, commandId } = consequence;
-        const answerWithoutDisks = effectNotDurable({ summary: t`the ticket change` });
-        if (commandId === null) effects.attributesWritten.push({ writeId, refusal: ticketNotDurable() });
-        else this.#awaitDisks(commandId, { answer: { writeId }, answerWithoutDisks }, view);
-        return;
-      }
       case 'state-written':
         for (const request of this.#unwritten.values()) {
           if (request.revision <= consequence.revision)
@@ -358,7 +345,7 @@ export class Submissions {
       if (request.awaited.length > 0) continue;
       this.#unwritten.delete(commandId);
       const isKept = isDurable(view.configuration, view.isRecovered, { disks: [...request.durableOn] });
-      reply(commandId, request, isKept ? null : request.answerWithoutDisks, effects);
+      effects.replies.push({ commandId, ...(isKept ? request.answer : { refusal: request.answerWithoutDisks }) });
     }
   }
 
@@ -372,8 +359,8 @@ export class Submissions {
       effects.replies.push({ commandId, refusal: outcomeUnknown() });
       this.#open.delete(commandId);
     }
-    for (const [commandId, request] of this.#unwritten)
-      if (commandId !== cause) reply(commandId, request, outcomeUnknown(), effects);
+    for (const commandId of this.#unwritten.keys())
+      if (commandId !== cause) effects.replies.push({ commandId, refusal: outcomeUnknown() });
     this.#unwritten.clear();
   }
 
@@ -390,9 +377,8 @@ export class Submissions {
   takeTimer(id: string, effects: Effects): void {
     if (!id.startsWith(DEADLINE_TIMER)) return;
     const commandId = id.slice(DEADLINE_TIMER.length);
-    const request = this.#unwritten.get(commandId);
-    if (request) reply(commandId, request, outcomeUnknown(), effects);
-    else if (this.#open.has(commandId)) effects.replies.push({ commandId, refusal: outcomeUnknown() });
+    if (this.#unwritten.has(commandId) || this.#open.has(commandId))
+      effects.replies.push({ commandId, refusal: outcomeUnknown() });
     for (const pending of [this.#deadlines, this.#open, this.#unwritten]) pending.delete(commandId);
   }
 }
@@ -402,13 +388,7 @@ const outcomeUnknown = (): Refusal => ({
   message: t`the cluster membership changed while the command was in progress, so its outcome is unknown`,
 });
 
-/** The ticket change still applies in this partition, where it may stop resources that run without quorum. */
-const ticketNotDurable = (): Refusal => ({
-  code: 'NYX_CLUSTER_NOT_DURABLE',
-  message: t`the ticket was changed only in this partition, which cannot change the cluster; the change is lost if the other nodes continue without this partition`,
-});
-
-const effectNotDurable = ({ summary }: Pick<CommandAcceptance, 'summary'>): Refusal => ({
+const effectNotDurable = ({ summary }: CommandAcceptance): Refusal => ({
   code: 'NYX_CLUSTER_NOT_DURABLE',
   message: t`the command took effect (${summary}), but too few nodes could write it to disk; it is lost if the nodes lose power now`,
 });

@@ -65,17 +65,13 @@ function endedBy(cluster: ConfiguredState, command: ClusterCommand, self: string
 
 /**
  * Returns the node's launch error if it must not even try the operation, or else `null`. That covers the stops which no
- * command announces, as after a changed parameter. A recovery, a shutdown, or a loss of quorum or of a ticket tries anyway.
+ * command announces, as after a changed parameter. A recovery, a shutdown or a loss of quorum tries anyway.
  */
-export function stopRefusal(
-  { state, configuration, partitionRole }: Partition,
-  { kind, node }: OperationInFlight,
-): string | null {
+export function stopRefusal({ state, partitionRole }: Partition, { kind, node }: OperationInFlight): string | null {
   const record = findNode(state, node);
   if ((kind !== 'stop' && kind !== 'demote') || !record?.launchError) return null;
   const isRecovery = instancesOn(state, node).some((each) =>
     [each.state, each.beforeOperation?.state].includes('failed'),
   );
-  const hasTickets = configuration?.constraints.some((each) => each.kind === 'ticket');
-  return isRecovery || isLeaving(record) || partitionRole !== 'primary' || hasTickets ? null : record.launchError;
+  return isRecovery || isLeaving(record) || partitionRole !== 'primary' ? null : record.launchError;
 }

@@ -50,7 +50,6 @@ import {
   decideLeave,
   decideMove,
   decideRecover,
-  decideTicket,
   resumeLeave,
 } from './apply/commands/requests.ts';
 import { decideRestart, followRestarts } from './apply/commands/restarts.ts';
@@ -314,7 +313,6 @@ const COMMANDS: { readonly [Type in ClusterCommand['type']]: Handler<CommandMess
   move: request(decideMove),
   restart: request(decideRestart),
   cleanup: request(decideCleanup),
-  ticket: request(decideTicket),
   acknowledge: request(decideAcknowledgment),
   unacknowledge: request(decideAcknowledgment),
   fence: request(decideFence),

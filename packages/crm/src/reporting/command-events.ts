@@ -1,13 +1,6 @@
 /** The summaries of accepted commands. A summary is both the reply to the client and, with its requester, an event. */
 
-import {
-  describeFailoverStep,
-  describeRole,
-  type FailoverStep,
-  type JournalKind,
-  type Requester,
-  type TicketState,
-} from '@nyx/contract';
+import { describeFailoverStep, describeRole, type FailoverStep, type JournalKind, type Requester } from '@nyx/contract';
 import { describeDuration, durationInWords, joinClauses, listed, listedInFull, t } from '@nyx/foundation';
 import { type EventOf, event, isOrAre, type Names, type Template } from './template.ts';
 
@@ -35,13 +28,6 @@ function withRequester(summary: string, { by, reason }: Requester, version?: num
     ? t`${summary} (version ${version}, by ${by})`
     : t`${summary} (version ${version}, by ${by}: ${reason})`;
 }
-
-const TICKET_STATES: Readonly<Record<TicketState, (ticket: string) => string>> = {
-  granted: (ticket) => t`ticket ${ticket} is granted`,
-  revoked: (ticket) => t`ticket ${ticket} is revoked`,
-  standby: (ticket) => t`ticket ${ticket} is in standby`,
-  active: (ticket) => t`ticket ${ticket} is no longer in standby`,
-};
 
 export const COMMAND_EVENTS = {
   // Only a reply. It is never logged.
@@ -128,9 +114,6 @@ export const COMMAND_EVENTS = {
   ),
   'acknowledgment-ended': command<{ id: string; summary: string }>(
     ({ id, summary }) => t`the acknowledgment of ${id} ended, because this problem has changed or ended: ${summary}`,
-  ),
-  'ticket-changed': command<{ ticket: string; state: TicketState }>(({ ticket, state }) =>
-    TICKET_STATES[state](ticket),
   ),
 
   'fencing-requested': command<{ node: string }>(({ node }) => t`fencing of ${node} was requested`),

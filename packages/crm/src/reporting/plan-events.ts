@@ -48,11 +48,11 @@ function describeStep({ action, resource, from, to }: Static<typeof PlanStep>): 
   }
 }
 
-function describeAttribute({ scope, owner, name, value }: Static<typeof ChangedAttribute>): string {
+function describeAttribute({ owner, name, value }: Static<typeof ChangedAttribute>): string {
   const now = value === null ? t`unset` : value || t`empty`;
   const resource = /^master-(.+)$/.exec(name)?.[1];
   if (resource !== undefined) return t`the promotion score of ${resource} on ${owner} is now ${now}`;
-  return t`attribute ${name} of ${scope === 'ticket' ? t`ticket ${owner}` : owner} is now ${now}`;
+  return t`attribute ${name} of ${owner} is now ${now}`;
 }
 
 export const PLAN_EVENTS = {

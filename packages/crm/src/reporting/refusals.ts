@@ -45,12 +45,6 @@ const REFUSALS = {
     message: t`the acknowledgment of ${id} has no reason`,
     remedy: t`State why the warning is acceptable.`,
   }),
-  'unknown-ticket': ({ name, near }: With<'name'> & { near: string | null }) => ({
-    code: 'NYX_CLUSTER_UNKNOWN_TICKET',
-    message: near
-      ? t`no constraint uses the ticket "${name}"; did you mean ${near}?`
-      : t`no constraint uses the ticket "${name}"`,
-  }),
 
   // Limits
   'level-unsupported': ({ level, nodes }: { level: number; nodes: Names }) => ({

@@ -18,8 +18,8 @@ const KEEPS_RUNNING: readonly SummaryEntry['verb'][] = ['Start', 'Promote', 'Rel
 
 /** Returns the model in which each instance is pinned that would be stopped or demoted under an unmanaged resource. */
 export function withPinnedInstances(cluster: ConfiguredState, model: ClusterModel): ClusterModel {
-  // Without quorum or a ticket, other nodes may start the resources, so the stops must be attempted.
-  if (!model.quorate || model.tickets.some(({ granted, standby }) => !granted || standby)) return model;
+  // Without quorum, other nodes may start the resources, so the stops must be attempted.
+  if (!model.quorate) return model;
   return withPins(cluster, model, neededByUnmanaged(cluster));
 }
 

@@ -60,8 +60,6 @@ export function withSparedNodes(
   return blockingOn(model, spared);
 }
 
-const lacksTicket = ({ tickets }: ClusterModel): boolean => tickets.some(({ granted, standby }) => !granted || standby);
-
 function isWorthFencing({ state, configuration, blocking }: SparingView, node: string): boolean {
   const isBeingFenced = (name: string): boolean => isUnderFencingOrder(state, name) || isFencingRequested(state, name);
   const others = state.nodes
@@ -69,16 +67,14 @@ function isWorthFencing({ state, configuration, blocking }: SparingView, node: s
     .filter(({ name, condition }) => name !== node && condition !== 'leaving' && !isBeingFenced(name))
     .map(({ name }) => name);
   const failed = failedStopsOn(state, node);
-  const isTicketMissing = lacksTicket(blocking);
   // A reboot clears the failures of a node, but does not repair a stop that fails everywhere.
   const hasFailedAlike = (other: string): boolean =>
-    !isTicketMissing &&
     failed.every((resource) => {
       const stop = instanceHistory(state, resource, node).findLast(({ operation }) => operation === 'stop');
       return isOnProbationFor(findNode(state, other), resource, stop?.lastChangeMs ?? 0);
     });
   const successors = others.filter(
-    (name) => !isInStandby(state, name) && !hasFailedAlike(name) && (isTicketMissing || isFit(findNode(state, name))),
+    (name) => !isInStandby(state, name) && !hasFailedAlike(name) && isFit(findNode(state, name)),
   );
   if (successors.length === 0 || !wouldHaveQuorum(configuration, { voters: others })) return false;
   // An agent that is broken everywhere fails its probe on every node, so the decision waits for the other nodes' probes.
@@ -125,11 +121,11 @@ function isWorthFencing({ state, configuration, blocking }: SparingView, node: s
   if (heldUp.some((each) => !served.has(roleOf(each)))) return true;
 
   // A resource that is meant to be stopped needs no successor. Fencing completes its stop, but not at the cost of another
-  // service, unless a ticket is missing: another site may then start the resource.
+  // service.
   const wanted = new Set(placed(schedule(unrestricted(fenced, node))).map(({ resource }) => idOf(resource)));
   if (manageable.every((id) => wanted.has(id))) return false;
   const { stopped, demoted } = endedResources(now, then, new Set([node]), configuration);
-  return isTicketMissing || [...stopped, ...demoted].every((id) => !wanted.has(id));
+  return [...stopped, ...demoted].every((id) => !wanted.has(id));
 }
 
 /** Returns the model in which the fenced node is back and may run any resource that is meant to run. */

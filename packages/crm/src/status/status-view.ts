@@ -13,7 +13,6 @@ import { listFailures } from '../replicated/state/failures.ts';
 import { isUnfit } from '../replicated/state/fitness.ts';
 import { knownNodes } from '../replicated/state/instance-queries.ts';
 import { effectiveOverrides } from '../replicated/state/overrides.ts';
-import { ticketModels } from '../replicated/state/tickets.ts';
 import { usesWitness } from '../replicated/state/witness-terms.ts';
 import { isoTime } from '../replicated/state/writer.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
@@ -71,7 +70,6 @@ export function statusWithoutVerdict(input: StatusInput): HealthFacts['status'] 
     requiredFeatureLevel: input.requiredFeatureLevel,
     overrides: [...(input.configuration ? effectiveOverrides(state, input.configuration) : state.committed.overrides)],
     observing: observingStatus(input),
-    tickets: ticketStatuses(input),
     fencing: fencingStatus(input),
     witness,
     nodes: nodeStatuses(input),
@@ -118,16 +116,6 @@ function lastFailoverTest({ state }: StatusInput): StatusView['lastFailoverTest'
   if (!test) return null;
   const { failure, ...rest } = test;
   return { ...rest, failure: failure ? renderPhrase(failure) : null };
-}
-
-function ticketStatuses({ state, configuration }: StatusInput): StatusView['tickets'] {
-  const ids = new Set(configuration?.constraints.flatMap((each) => (each.kind === 'ticket' ? [each.ticket] : [])));
-  if (ids.size === 0) return [];
-  const known = ticketModels(state.agentAttributes);
-  return [...ids].map((id) => {
-    const { granted = false, standby = false } = known.find((each) => each.id === id) ?? {};
-    return { id, granted, standby };
-  });
 }
 
 function quorumReason({ membership, isRecovered }: StatusInput): string {

@@ -11,7 +11,7 @@ import { isMember } from '../replicated/machines/node-machine.ts';
 import { type ClusterState, emptyState, type NodeRecord } from '../replicated/state/cluster-state.ts';
 
 const KEPT_FIELDS: readonly (keyof ClusterState)[] = [
-  // The configuration, the changes that may have been acknowledged, and tickets, bans and permanent attributes.
+  // The configuration, the changes that may have been acknowledged, bans and permanent attributes.
   'committed',
   'removal',
   'proposals',

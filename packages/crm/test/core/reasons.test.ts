@@ -131,18 +131,6 @@ describe('a resource that is not in its desired state', () => {
       .reasons.map(({ sentence }) => sentence)
       .join('; ');
 
-  it('is unpromoted because of its missing ticket, not because of a missing score', () => {
-    const model = modelOf(
-      `  data: { promotable: {}, primitive: { ${AGENT} } }
-constraints:
-  - { locate: promoted data, prefer: alpha }
-  - { ticket: berlin, allows: promoted data, on-loss: demote }
-`,
-      { data: BOTH },
-    );
-    expect(placementWords(model, schedule(model), 'data')).toMatch(/^it is not promoted on any node: .*ticket berlin/);
-  });
-
   it('stays active on two nodes until an operator intervenes if multiple-active is block', () => {
     const { sentence, reasons, suggestion } = why(
       modelOf(`  one: { ${AGENT}, multiple-active: block }\n`, { one: BOTH }),

@@ -3,7 +3,6 @@
 import { expect, it } from 'vitest';
 import { Controller, warmUpPlanner } from '../../src/dc/controller.ts';
 import type { ControllerView } from '../../src/dc/cycle-memory.ts';
-import { mayRunWhileFrozen } from '../../src/dc/gates.ts';
 import { type Effects, noEffects } from '../../src/effects.ts';
 import { fencingStep } from '../../src/replicated/messages/fencing-messages.ts';
 import type { Dispatch, MessageBody } from '../../src/replicated/messages/messages.ts';
@@ -273,9 +272,7 @@ it.each<[string, Situation['on'], readonly string[] | null, boolean]>([
 ])('a plan names the attributes that have changed, if the plan before it %s: $3', (_, on, planned, isNamed) => {
   const controller = new Controller();
   const state = {
-    agentAttributes: [
-      { scope: 'ticket', owner: 'site', name: 'granted', value: 'true', planned: 'true' } as AgentAttribute,
-    ],
+    agentAttributes: [{ scope: 'ban', owner: 'beta', name: 'web', value: 'true', planned: 'true' } as AgentAttribute],
   };
   const probed = { 'web@alpha': PROBED, 'web@beta': PROBED };
   const real = { schedule: environment.schedule };
@@ -312,19 +309,4 @@ it('a warm-up plans a takeover, and leaves the state unchanged', () => {
   };
   warmUpPlanner({ ...view, schedule });
   expect([presences[0], view.state]).toEqual(['true true,false', viewOf({}).state]);
-});
-
-it.each([
-  [['site granted', 'other granted'], false],
-  [['site granted', 'site standby'], true],
-  [['other granted'], true],
-])('with the tickets %j, a frozen cluster stops resources: %s', (tickets, stops) => {
-  const agentAttributes = tickets.map((words) => {
-    const [owner, name] = words.split(' ');
-    return { scope: 'ticket', owner, name, value: 'true', planned: 'true' } as AgentAttribute;
-  });
-  const more = 'constraints: [{ locate: web, prefer: alpha }, { ticket: site, allows: web }]';
-  expect(mayRunWhileFrozen({ ...cluster({ more, state: { agentAttributes } }), quorate: true }, 'stop', 'alpha')).toBe(
-    stops,
-  );
 });

@@ -128,10 +128,6 @@ export const CLUSTER_ERRORS = {
     meaning: 'The configuration has no alert recipient with this name.',
     remedy: 'List the alert recipients (under the key alerts) with: nyxctl config show',
   },
-  NYX_CLUSTER_UNKNOWN_TICKET: {
-    meaning: 'No constraint refers to a ticket with this name.',
-    remedy: 'List the constraints with: nyxctl constraint list',
-  },
   NYX_CLUSTER_UNKNOWN_USER: {
     meaning: 'The cluster has no user with this name.',
     remedy: 'List the users with: nyxctl user list. To add a user: nyxctl user add NAME',

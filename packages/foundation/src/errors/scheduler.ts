@@ -11,7 +11,7 @@ export const SCHEDULER_ERRORS = {
     remedy: 'Correct the CIB at the line and column that the message names.',
   },
   NYX_SCHEDULER_UNSUPPORTED: {
-    meaning: 'The CIB has a bundle, a remote node or a guest node, which the scheduler does not support.',
+    meaning: 'The CIB has a bundle, a remote node, a guest node or a ticket, which the scheduler does not support.',
     remedy:
       'Remove it from a copy of the CIB, or use crm_simulate. To list all unsupported settings, run: nyxctl import',
   },

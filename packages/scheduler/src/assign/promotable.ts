@@ -6,7 +6,6 @@
  */
 
 import { hasInfluence } from '../constraints/colocation.ts';
-import { ticketForbidsPromotion } from '../constraints/ticket.ts';
 import { addScores, INFINITY, parseScore } from '../model/score.ts';
 import type { Promotion, ScoreContribution } from '../plan/schedule.ts';
 import { setNextRole } from '../state/action.ts';
@@ -170,9 +169,6 @@ function sortByPromotion(cluster: Cluster, clone: Resource): void {
     if (score) addToScore(score, instance.sortScore, 'promotion', instance.id);
   }
   addRoleColocations(cluster, clone);
-  if (ticketForbidsPromotion(clone)) {
-    for (const score of clone.scores.values()) addToScore(score, -INFINITY, 'ticket', clone.id);
-  }
   for (const instance of clone.children) {
     const place = locationOf(instance, false);
     if (!instance.managed && nextRoleOf(instance) === ROLE.promoted) instance.sortScore = INFINITY;

@@ -65,6 +65,36 @@ describe.each([
   });
 });
 
+const constrained = (constraint: string): string =>
+  cib(DUMMY).replace('</resources>', `$&<constraints>${constraint}</constraints>`);
+
+it.each([
+  ['"t" is a ticket constraint', constrained('<rsc_ticket id="t" ticket="site" rsc="web"/>')],
+  [
+    '"many" is a ticket constraint',
+    constrained(
+      '<rsc_ticket id="many" ticket="site"><resource_set id="s"><resource_ref id="web"/></resource_set></rsc_ticket>',
+    ),
+  ],
+  ['"site" is a ticket in the status', '<cib><status><tickets><ticket_state id="site"/></tickets></status></cib>'],
+  ['"a" belongs to the ticket manager', cib('<primitive id="a" class="ocf" provider="pacemaker" type="booth-site"/>')],
+  ['"b" belongs to the ticket manager', cib('<template id="b" class="ocf" provider="booth" type="geostore"/>')],
+  ['"c" belongs to the ticket manager', cib('<primitive id="c" class="systemd" type="booth@booth"/>')],
+])('refuses a CIB in which %s, with any options', (problem, text) => {
+  for (const omitsUnsupported of [false, true])
+    expect(() => readCib(text, { nowMs: 0, omitsUnsupported })).toThrow(
+      expect.objectContaining({
+        code: 'NYX_SCHEDULER_UNSUPPORTED',
+        message: expect.stringMatching(`^line \\d, column \\d+: ${problem}`),
+        remedy: expect.stringContaining('two sites'),
+      }),
+    );
+});
+
+it('reads a CIB whose last ticket has been cleaned up', () => {
+  expect(readCib('<cib><status><tickets/></status></cib>', { nowMs: 0 }).resources).toEqual([]);
+});
+
 describe('the model read from a CIB', () => {
   it('is the same for the old and the new name of an option', () => {
     const withOption = (name: string): string =>

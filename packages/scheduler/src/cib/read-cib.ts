@@ -18,7 +18,7 @@ import { readNodes } from './read-nodes.ts';
 import { readConditionalOnFail, readSettings } from './read-operations.ts';
 import { readOptions, readWrittenOptions } from './read-options.ts';
 import { readResources } from './read-resources.ts';
-import { readFailCounts, readHistory, readTickets } from './read-status.ts';
+import { readFailCounts, readHistory } from './read-status.ts';
 import { childOf, childrenOf, errorAt, type XmlElement } from './xml-tree.ts';
 
 export interface ReadCibOptions {
@@ -37,12 +37,14 @@ export interface ReadCibOptions {
 
 /**
  * Parses a CIB into a cluster model. Throws `NYX_SCHEDULER_INVALID_CIB`, with line and column, if the CIB is invalid, and
- * `NYX_SCHEDULER_UNSUPPORTED` if it has a bundle, a remote node or a guest node.
+ * `NYX_SCHEDULER_UNSUPPORTED` if it has a bundle, a remote node or a guest node, or uses tickets. No option
+ * omits a ticket: its resources would then run at two sites.
  */
 export function readCib(text: string, options: ReadCibOptions): ClusterModel {
   const root = parseXml(text);
   if (root.name !== 'cib') throw errorAt(root, `the root element is <${root.name}>, not <cib>`);
-  if (!options.omitsUnsupported) refuseUnsupported(root);
+  refuseFirst(root, ticketProblemOf, TICKET_REMEDY);
+  if (!options.omitsUnsupported) refuseFirst(root, problemOf);
   return modelOf(root, (options.asSaved ? savedAtMs(root) : null) ?? options.nowMs, options.timeZone);
 }
 
@@ -91,7 +93,6 @@ function modelOf(root: XmlElement, nowMs: number, timeZone: string | undefined):
     ...(conditionalOnFail.length === 0 ? {} : { conditionalOnFail }),
     constraints: readConstraints(document, known),
     unknownReferences: unknownReferences(document, known),
-    tickets: readTickets(document),
     history: readHistory(document, nodes),
     failCounts: readFailCounts(nodes),
     inFlight: [],
@@ -131,18 +132,19 @@ function readFencingLevels(configuration: XmlElement | undefined): readonly Fenc
 }
 
 /**
- * Refuses the first bundle, remote node or guest node at or below `element`. The scheduler has no rules for them, and a
- * plan that ignored them would look valid and be wrong.
+ * Refuses the first element at or below `element` in which `find` sees a problem. The scheduler has no rules for it, and
+ * a plan that ignored it would look valid and be wrong.
  */
-function refuseUnsupported(element: XmlElement, parent?: XmlElement): void {
-  const problem = problemOf(element, parent);
+function refuseFirst(element: XmlElement, find: typeof problemOf, remedy?: string, parent?: XmlElement): void {
+  const problem = find(element, parent);
   if (problem !== null) {
     const { line, column, name } = element;
     throw new NyxError('NYX_SCHEDULER_UNSUPPORTED', `line ${line}, column ${column}: ${problem}`, {
       data: { line, column, element: name },
+      ...(remedy === undefined ? {} : { remedy }),
     });
   }
-  for (const child of element.children) refuseUnsupported(child, element);
+  for (const child of element.children) refuseFirst(child, find, remedy, element);
 }
 
 function problemOf({ name, attributes }: XmlElement, parent: XmlElement | undefined): string | null {
@@ -156,5 +158,21 @@ function problemOf({ name, attributes }: XmlElement, parent: XmlElement | undefi
   if (parent?.name === 'meta_attributes' && attributes.name === 'remote-node') {
     return `"${attributes.value ?? ''}" is a guest node, which Nyx does not support`;
   }
+  return null;
+}
+
+const TICKET_REMEDY =
+  'Keep a multi-site cluster on Pacemaker: without its tickets, a service could run at two sites. Only if no other site ' +
+  'can run these resources, remove the ticket constraints and booth, and then run for each ticket: ' +
+  'crm_ticket --ticket TICKET --cleanup --force';
+
+function ticketProblemOf({ name, attributes }: XmlElement): string | null {
+  const { id = '', provider, type = '' } = attributes;
+  if (name === 'rsc_ticket') return `"${id}" is a ticket constraint, and Nyx does not support tickets`;
+  // Even without a constraint, an agent or another site may act on the state of a ticket.
+  if (name === 'ticket_state') return `"${id}" is a ticket in the status section, and Nyx does not support tickets`;
+  const isBooth = provider === 'booth' || /^booth(-site$|@)/.test(type);
+  if (isBooth && (name === 'primitive' || name === 'template'))
+    return `"${id}" belongs to the ticket manager booth, and Nyx does not support tickets`;
   return null;
 }

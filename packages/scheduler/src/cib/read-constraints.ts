@@ -11,7 +11,6 @@ import type {
   OrderKind,
   OrderSetConstraint,
   ResourceSet,
-  TicketConstraint,
 } from '../model/constraint.ts';
 import { INFINITY } from '../model/score.ts';
 import { holds } from '../rules/evaluate.ts';
@@ -29,7 +28,7 @@ export interface KnownResources {
 type Mutable<T> = { -readonly [Key in keyof T]: T[Key] extends readonly (infer Item)[] ? Item[] : T[Key] };
 
 export function readConstraints(document: CibDocument, known: KnownResources): ConstraintsModel {
-  const constraints: Mutable<ConstraintsModel> = { locations: [], colocations: [], orders: [], tickets: [] };
+  const constraints: Mutable<ConstraintsModel> = { locations: [], colocations: [], orders: [] };
   for (const element of childOf(childOf(document.root, 'configuration'), 'constraints')?.children ?? []) {
     if (!lifetimeHolds(document, element)) continue;
     switch (element.name) {
@@ -41,9 +40,6 @@ export function readConstraints(document: CibDocument, known: KnownResources): C
         break;
       case 'rsc_order':
         constraints.orders.push(...readOrder(document, known, element));
-        break;
-      case 'rsc_ticket':
-        constraints.tickets.push(...readTicket(document, known, element));
         break;
       default:
         break;
@@ -292,30 +288,4 @@ function readOrder(
     action,
   });
   return [{ ...shared, sets: [asSet(first, firstAction), asSet(then, thenAction)] }];
-}
-
-function readTicket(document: CibDocument, known: KnownResources, element: XmlElement): readonly TicketConstraint[] {
-  const id = requiredAttribute(element, 'id');
-  const ticket = requiredAttribute(element, 'ticket');
-  const policy = element.attributes['loss-policy'];
-  const make = (resource: string, role: ConstraintRole | undefined): TicketConstraint => ({
-    id,
-    ticket,
-    resource,
-    ...(role === undefined ? {} : { role }),
-    lossPolicy:
-      policy === 'stop' || policy === 'demote' || policy === 'fence' || policy === 'freeze'
-        ? policy
-        : role === 'Promoted'
-          ? 'demote'
-          : 'stop',
-  });
-  const role = readRole(element.attributes['rsc-role']);
-  const direct = element.attributes.rsc;
-  return [
-    ...(direct === undefined ? [] : expand(document, known, direct).map((resource) => make(resource, role))),
-    ...readSets(document, known, element).flatMap((set) =>
-      set.resources.map((resource) => make(resource, set.role ?? role)),
-    ),
-  ];
 }

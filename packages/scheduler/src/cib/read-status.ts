@@ -1,9 +1,8 @@
-/** Reads the status section of a CIB: operation history, fail counts and tickets. */
-import type { TicketModel } from '../model/constraint.ts';
+/** Reads the status section of a CIB: operation history and fail counts. */
 import type { FailCount, OperationRecord, ParameterDigests, RecordStatus, ResourceHistory } from '../model/history.ts';
 import type { NodeModel } from '../model/node.ts';
 import { parseScore } from '../model/score.ts';
-import { type CibDocument, readBoolean } from './document.ts';
+import type { CibDocument } from './document.ts';
 import { childOf, childrenOf, type XmlElement } from './xml-tree.ts';
 
 const STATUS = new Map<string, RecordStatus>(
@@ -132,13 +131,4 @@ export function readFailCounts(nodes: readonly NodeModel[]): readonly FailCount[
       ];
     });
   });
-}
-
-/** Returns the ticket states from the `<tickets>` element of the status section. */
-export function readTickets(document: CibDocument): readonly TicketModel[] {
-  return childrenOf(childOf(childOf(document.root, 'status'), 'tickets'), 'ticket_state').map(({ attributes }) => ({
-    id: attributes.id ?? '',
-    granted: readBoolean(attributes.granted, false),
-    standby: readBoolean(attributes.standby, false),
-  }));
 }

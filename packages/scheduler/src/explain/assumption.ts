@@ -50,8 +50,6 @@ const NODE_STATES = {
   fenced: ['fence', (node: string) => t`${node} is scheduled for fencing`],
 } as const;
 
-const TICKET_STATES = ['granted', 'revoked', 'standby', 'active'] as const;
-
 const FORMS: readonly Form[] = [
   {
     usage: `node NODE ${Object.keys(NODE_STATES).join('|')}`,
@@ -123,15 +121,6 @@ const FORMS: readonly Form[] = [
         { kind: 'quorum', quorate: state === 'gained' },
         state === 'gained' ? t`this partition has quorum` : t`this partition has no quorum`,
       ),
-  },
-  {
-    usage: `ticket TICKET ${TICKET_STATES.join('|')}`,
-    pattern: /^ticket (?<ticket>\S+) (?<state>\S+)$/,
-    apply: (model, { ticket = '', state = '' }) => {
-      const known = TICKET_STATES.find((word) => word === state);
-      if (!known) throw unknownWord(t`ticket state`, state, TICKET_STATES);
-      return injected(model, { kind: 'ticket', ticket, state: known }, t`ticket ${ticket} is ${state}`);
-    },
   },
 ];
 
@@ -223,7 +212,6 @@ function removeConstraint(model: ClusterModel, id: string): Assumed {
     locations: others(constraints.locations),
     colocations: others(constraints.colocations),
     orders: others(constraints.orders),
-    tickets: others(constraints.tickets),
   };
   return { model: { ...model, constraints: changed }, sentence: t`constraint ${id} is removed` };
 }

@@ -9,7 +9,7 @@ const cluster = (...locations: LocationConstraint[]): ClusterModel =>
   twoNodes({
     resources: [dummy('web')],
     resourceDefaults: {},
-    constraints: { locations, colocations: [], orders: [], tickets: [] },
+    constraints: { locations, colocations: [], orders: [] },
     history: [runningOn(HERE, 'web'), stoppedOn(THERE, 'web')],
   });
 

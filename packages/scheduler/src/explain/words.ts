@@ -96,8 +96,6 @@ export function contributionWords({ kind, source, score, reason }: ScoreContribu
         : t`an instance of ${source}`;
     case 'target-role':
       return t`the resource is set to be stopped (${source})`;
-    case 'ticket':
-      return t`ticket ${source} is not granted or is in standby`;
     case 'quorum':
       return t`there is no quorum (${source})`;
     case 'asymmetric':
@@ -216,7 +214,6 @@ const PLAIN_REASONS: Readonly<Record<PlainReasonCode, () => string>> = {
   'never-seen': () => t`node has not been seen since the cluster started`,
   unclean: () => t`node is unclean`,
   'cannot-stop': () => t`a resource on the node cannot be stopped`,
-  'ticket-lost': () => t`a required ticket was lost`,
   'fencing-requested': () => t`fencing was requested`,
   'device-changed': () => t`a fence device has changed`,
   'failure-expired': () => t`the failure expired`,

@@ -4,7 +4,7 @@
  * `docs/internals/scheduler/model.md` explains how to build a model. Lists must be in configuration order, which breaks
  * ties.
  */
-import type { ConstraintsModel, TicketModel } from './constraint.ts';
+import type { ConstraintsModel } from './constraint.ts';
 import type { FailCount, InFlightAction, ResourceHistory } from './history.ts';
 import type { NodeModel } from './node.ts';
 import type { ClusterOptions } from './options.ts';
@@ -113,7 +113,6 @@ export interface ClusterModel {
   readonly isBalancingPaused?: boolean;
   /** The primitives that are never tried again despite their failures. Used only for explanations. */
   readonly withoutRetry?: readonly string[];
-  readonly tickets: readonly TicketModel[];
   readonly history: readonly ResourceHistory[];
   /**
    * Resources that may be active on a node because they were started there, although that node has no history for them.

@@ -1,4 +1,4 @@
-/** The configured location, colocation, ordering and ticket constraints. */
+/** The configured location, colocation and ordering constraints. */
 import type { PlanReason } from './plan-reason.ts';
 import type { Condition } from './rule.ts';
 
@@ -99,25 +99,9 @@ export interface OrderSetConstraint {
   readonly sets: readonly ResourceSet[];
 }
 
-/** Allows a resource to be active only while the ticket is granted. */
-export interface TicketConstraint {
-  readonly id: string;
-  readonly ticket: string;
-  readonly resource: string;
-  readonly role?: ConstraintRole;
-  readonly lossPolicy: 'stop' | 'demote' | 'fence' | 'freeze';
-}
-
-export interface TicketModel {
-  readonly id: string;
-  readonly granted: boolean;
-  readonly standby: boolean;
-}
-
 /** All constraints by kind, each in configuration order. */
 export interface ConstraintsModel {
   readonly locations: readonly LocationConstraint[];
   readonly colocations: readonly (ColocationConstraint | ColocationSetConstraint)[];
   readonly orders: readonly (OrderConstraint | OrderSetConstraint)[];
-  readonly tickets: readonly TicketConstraint[];
 }

@@ -37,7 +37,6 @@ export type PlainReasonCode =
   | 'never-seen'
   | 'unclean'
   | 'cannot-stop'
-  | 'ticket-lost'
   | 'fencing-requested'
   | 'device-changed'
   | 'failure-expired'

@@ -42,8 +42,8 @@ export function keepOrder(cluster: Cluster): void {
     propagateOrders(cluster);
   // A rule applies only once the rules before it change nothing. A restart for the sake of a start that turns out to be
   // blocked would be repeated by every plan.
-  const holds = hasAllTickets(cluster) ? [(each: Dependency) => holdPrerequisite(cluster, each)] : [];
-  const rules = [blockDependents, takeDependentsDown, forbidMigrations, ...holds, followInstances];
+  const hold = (each: Dependency): boolean => holdPrerequisite(cluster, each);
+  const rules = [blockDependents, takeDependentsDown, forbidMigrations, hold, followInstances];
   // Actions only become required or unrunnable, never the reverse, so this ends.
   while (blockMisplaced(cluster) || rules.some((rule) => dependencies.filter(rule).length > 0))
     propagateOrders(cluster);
@@ -211,10 +211,6 @@ function followInstances(dependency: Dependency): boolean {
   );
   return restartDependents(dependency, (_, node) => rising.some((up) => follows === 'all' || up.node === node));
 }
-
-/** Another site may start the resources of a missing ticket, so every stop must be attempted. */
-const hasAllTickets = ({ model }: Cluster): boolean =>
-  model.tickets.every(({ granted, standby }) => granted && !standby);
 
 /** Returns the reachable nodes on which a dependent cannot go down, or has failed to stop. */
 function stuckNodes({ dependents, blocked, then }: Dependency): readonly (Node | null)[] {

@@ -24,7 +24,6 @@ export interface ScoreContribution {
     | 'clone-limit'
     | 'interleave'
     | 'target-role'
-    | 'ticket'
     | 'quorum'
     | 'asymmetric'
     | 'other';

@@ -59,7 +59,6 @@ export function buildCluster(written: ClusterModel, placementRules: PlacementRul
     byId: new Map(),
     history: indexHistory(withPendingRecords(model)),
     failCounts: indexFailCounts({ model }),
-    tickets: new Map(model.tickets.map((ticket) => [ticket.id, ticket])),
     orderings: [],
     actions: [],
     singletons: new Map(),

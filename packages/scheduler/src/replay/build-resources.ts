@@ -128,7 +128,6 @@ function blankState() {
     locations: [],
     colocationsAsDependent: [],
     colocationsAsPrimary: [],
-    tickets: [],
     revision: 0,
     actions: [],
     actionsByKey: new Map(),

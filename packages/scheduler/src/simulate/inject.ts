@@ -5,19 +5,18 @@
 
 import { assertNever } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
-import type { TicketModel } from '../model/constraint.ts';
 import type { NodeModel } from '../model/node.ts';
 import { changeResource } from '../model/resource-tree.ts';
 import { isUniqueClone } from '../replay/build-resources.ts';
 import { stripInstance } from '../state/names.ts';
 import { withoutNodeState } from './forget-node.ts';
 import type { InjectedNodeState, Injection, OperationOutcome } from './injection.ts';
-import { findPrimitive, requireNode, requirePrimitive, requireTicket } from './model-names.ts';
+import { findPrimitive, requireNode, requirePrimitive } from './model-names.ts';
 import { cleanUp, endOperation } from './simulated-results.ts';
 
 /**
  * Returns the model with the injections applied in order. Throws `NYX_CLUSTER_UNKNOWN_*` if an injection refers to
- * a node, resource or ticket that is not in the model.
+ * a node or resource that is not in the model.
  */
 export const inject = (model: ClusterModel, injections: readonly Injection[]): ClusterModel =>
   injections.reduce(injectOne, model);
@@ -29,9 +28,6 @@ function injectOne(model: ClusterModel, injection: Injection): ClusterModel {
       return injectNode(model, injection.node, injection.state);
     case 'quorum':
       return { ...model, quorate: injection.quorate };
-    case 'ticket':
-      requireTicket(model, injection.ticket);
-      return injectTicket(model, injection.ticket, injection.state);
     case 'attribute':
       requireNode(model, injection.node);
       return withNode(model, injection.node, (node) => withAttribute(node, injection));
@@ -97,21 +93,6 @@ function withAttribute(node: NodeModel, { name, value, permanent }: Injection & 
   return permanent === true
     ? { ...node, attributes: change(node.attributes) }
     : { ...node, transientAttributes: change(node.transientAttributes) };
-}
-
-function injectTicket(model: ClusterModel, id: string, state: (Injection & { kind: 'ticket' })['state']): ClusterModel {
-  const before: TicketModel = model.tickets.find((ticket) => ticket.id === id) ?? {
-    id,
-    granted: false,
-    standby: false,
-  };
-  const after: TicketModel = {
-    ...before,
-    ...(state === 'granted' ? { granted: true } : {}),
-    ...(state === 'revoked' ? { granted: false } : {}),
-    ...(state === 'standby' || state === 'active' ? { standby: state === 'standby' } : {}),
-  };
-  return { ...model, tickets: [...model.tickets.filter((ticket) => ticket.id !== id), after] };
 }
 
 function injectUtilization(model: ClusterModel, of: string, name: string, value: number): ClusterModel {

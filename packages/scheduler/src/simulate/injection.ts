@@ -1,6 +1,6 @@
 /**
- * The types of events that can be injected into a simulation, such as a lost node, a failed monitor or a revoked
- * ticket. `inject.ts` applies them to the model.
+ * The types of events that can be injected into a simulation, such as a lost node or a failed monitor.
+ * `inject.ts` applies them to the model.
  */
 import type { RecordStatus } from '../model/history.ts';
 
@@ -51,11 +51,6 @@ export interface OperationOutcome extends OperationName {
 export type Injection =
   | { readonly kind: 'node'; readonly node: string; readonly state: InjectedNodeState }
   | { readonly kind: 'quorum'; readonly quorate: boolean }
-  | {
-      readonly kind: 'ticket';
-      readonly ticket: string;
-      readonly state: 'granted' | 'revoked' | 'standby' | 'active';
-    }
   | {
       readonly kind: 'attribute';
       readonly node: string;

@@ -1,4 +1,4 @@
-/** Looks up nodes, resources and tickets by name in a cluster model, and rejects unknown names. */
+/** Looks up nodes and resources by name in a cluster model, and rejects unknown names. */
 
 import { NyxError, nearestWord, t } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
@@ -30,7 +30,6 @@ const UNKNOWN_CODES = {
   node: 'NYX_CLUSTER_UNKNOWN_NODE',
   resource: 'NYX_CLUSTER_UNKNOWN_RESOURCE',
   'primitive resource': 'NYX_CLUSTER_UNKNOWN_RESOURCE',
-  ticket: 'NYX_CLUSTER_UNKNOWN_TICKET',
   'resource or node': 'NYX_SCHEDULER_ASSUMPTION',
   constraint: 'NYX_SCHEDULER_ASSUMPTION',
   option: 'NYX_SCHEDULER_ASSUMPTION',
@@ -61,12 +60,4 @@ export function requirePrimitive(model: ClusterModel, id: string): void {
     id,
     configuredPrimitives(model).map(({ primitive }) => primitive.id),
   );
-}
-
-/** Throws `NYX_CLUSTER_UNKNOWN_TICKET` if the ticket appears in no constraint and has no recorded state. */
-export function requireTicket(model: ClusterModel, id: string): void {
-  const known = [
-    ...new Set([...model.tickets.map((ticket) => ticket.id), ...model.constraints.tickets.map(({ ticket }) => ticket)]),
-  ];
-  if (!known.includes(id)) throw unknownName('ticket', id, known);
 }

@@ -6,7 +6,6 @@
  */
 
 import type { ClusterModel } from '../model/cluster-model.ts';
-import type { TicketModel } from '../model/constraint.ts';
 import type { FailCount, OperationRecord, ResourceHistory } from '../model/history.ts';
 import type { NodeKind, NodeModel } from '../model/node.ts';
 import type { PlanReason } from '../model/plan-reason.ts';
@@ -81,13 +80,6 @@ export interface Colocation {
   readonly score: number;
   readonly nodeAttribute: string;
   readonly influence: boolean;
-}
-
-export interface TicketNeed {
-  readonly id: string;
-  readonly ticket: TicketModel;
-  readonly role: RoleRank;
-  readonly lossPolicy: 'stop' | 'demote' | 'fence' | 'freeze';
 }
 
 export type ResourceKind = 'primitive' | 'group' | 'clone';
@@ -191,7 +183,6 @@ export interface Resource {
   locations: Location[];
   colocationsAsDependent: Colocation[];
   colocationsAsPrimary: Colocation[];
-  tickets: TicketNeed[];
   /**
    * For a top-level resource: a counter that increases whenever an action flag or assignment changes in it or its
    * descendants.
@@ -365,7 +356,6 @@ export interface Cluster {
   readonly byId: Map<string, Resource>;
   readonly history: ReadonlyMap<string, ReadonlyMap<string, ResourceHistory>>;
   readonly failCounts: Map<string, readonly FailCount[]>;
-  readonly tickets: ReadonlyMap<string, TicketModel>;
   readonly orderings: Ordering[];
   /** All actions in creation order. */
   readonly actions: Action[];

@@ -44,14 +44,17 @@ it('does not clear the failure of an orphaned resource on a node that will be fe
   expect(actionsOf(document).filter((action) => action.includes('clear_failcount'))).toEqual([]);
 });
 
-it('does not clear the failure of a reconfigured resource on a node that will be fenced for a lost ticket', () => {
+it('does not clear the failure of a reconfigured resource on a node that will be fenced for another resource', () => {
   const device = '<primitive id="power" class="stonith" type="fence_dummy"/>';
   const document = smallCib({
     nodes: ['n1'],
     options: { 'stonith-enabled': 'true' },
-    resources: device + WEB,
-    constraints: '<rsc_ticket id="t" ticket="site" rsc="web" loss-policy="fence"/>',
-    history: { n1: did('web', [STARTED, FAILED_WITH_OLD_PARAMETERS]).replace('id="web-1"', 'id="web_last_failure_0"') },
+    resources: `${device}${WEB}<primitive id="db" class="ocf" provider="heartbeat" type="Dummy"/>`,
+    history: {
+      n1:
+        did('web', [STARTED, FAILED_WITH_OLD_PARAMETERS]).replace('id="web-1"', 'id="web_last_failure_0"') +
+        did('db', [STARTED, { operation: 'stop', code: 1 }]),
+    },
   });
   expect(changesOf(document)).toContain('Fence reboot n1');
   expect(actionsOf(document)).not.toContain('web_clear_failcount_0@n1');

@@ -94,7 +94,7 @@ function modelOf({ resources, active, orders, locations = [], colocations = [], 
     nodes: NODES.map((name) => ({ ...member(name, name), presence: name === joining ? 'joining' : 'member' })),
     resources,
     history: [...active, ...stopped],
-    constraints: { orders, locations, colocations: named, tickets: [] },
+    constraints: { orders, locations, colocations: named },
   });
 }
 

@@ -37,7 +37,6 @@ const away = (nowMs: number, more: Partial<ClusterModel>): ClusterModel =>
       locations: [{ id: 'home', resource: 'web', node: 'nyx-primary', score: 50 }],
       colocations: [],
       orders: [],
-      tickets: [],
     },
     history: [runsOn('web', 'nyx-secondary')],
     ...more,
@@ -115,7 +114,7 @@ it('reads time-based settings from CIB rules, unless a set with a higher score a
 
 it('evaluates and explains a rule in the time zone of the model', () => {
   const locations = [{ id: 'night', resource: 'web', rules: [{ id: 'r', score: -1e6, condition: SATURDAY_NIGHT }] }];
-  const constraints = { locations, colocations: [], orders: [], tickets: [] };
+  const constraints = { locations, colocations: [], orders: [] };
   const model = away(BEFORE_MS - 8 * HOUR, { constraints, timeZone: 'Asia/Tokyo' });
   expect(placeOf(model)).toBeNull();
   expect(JSON.stringify(why(model, 'web'))).toMatch(

@@ -5,14 +5,10 @@ import type { GeneratedResource, Layout } from './layout.ts';
 
 const SCORES = ['1', '10', '50', '100', '1000', 'INFINITY', '-1', '-50', '-1000', '-INFINITY'] as const;
 
-/** Returns location, colocation, ordering and ticket constraints, and the names of the tickets that they reference. */
-export function makeConstraints(
-  layout: Layout,
-  symmetric: boolean,
-): { readonly constraints: Element; readonly tickets: readonly string[] } {
+/** Returns location, colocation and ordering constraints. */
+export function makeConstraints(layout: Layout, symmetric: boolean): Element {
   const { draw } = layout;
   const made: Element[] = [];
-  const tickets: string[] = [];
   const repeat = (feature: string, percent: number, most: number, make: () => Element | undefined): void => {
     if (!draw.feature(feature, percent, 100)) return;
     for (let count = draw.between(1, most); count > 0; count -= 1) {
@@ -34,12 +30,9 @@ export function makeConstraints(
   if (draw.special('chain of promotions', 100)) made.push(...chainPromotions(layout));
   repeat('colocation set', 10, 2, () => makeColocationSet(layout));
   repeat('order set', 10, 2, () => makeOrderSet(layout));
-  repeat('ticket', 10, 2, () => {
-    const ticket = draw.pick(['siteA', 'siteB']);
-    tickets.push(ticket);
-    return makeTicket(layout, ticket);
-  });
-  return { constraints: element('constraints', {}, made), tickets };
+  // The recorded cases are named by their seeds, which give other clusters without this draw.
+  draw.next();
+  return element('constraints', {}, made);
 }
 
 function prefer(layout: Layout, rsc: string, node: string, score: string): Element {
@@ -206,21 +199,6 @@ function makeOrderSet(layout: Layout): Element | undefined {
   }));
   if (made.length === 0) return undefined;
   return element('rsc_order', { id: draw.id('ord'), kind: draw.chance(50) ? draw.pick(KINDS) : undefined }, made);
-}
-
-function makeTicket(layout: Layout, ticket: string): Element | undefined {
-  const { draw } = layout;
-  const rsc = target(layout);
-  if (rsc === undefined) return undefined;
-  const policy = draw.chance(70) ? draw.pick(['stop', 'demote', 'fence', 'freeze']) : undefined;
-  if (policy !== undefined) draw.note(`loss-policy=${policy}`);
-  return element('rsc_ticket', {
-    id: draw.id('ticket'),
-    ticket,
-    rsc,
-    'rsc-role': role(layout, rsc),
-    'loss-policy': policy,
-  });
 }
 
 /** Returns a random fencing topology, which sets the order in which fence devices are tried. */

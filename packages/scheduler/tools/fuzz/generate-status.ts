@@ -14,7 +14,7 @@ const PRESENCE: Readonly<Record<GeneratedNode['state'], Readonly<Record<string, 
   unseen: {},
 };
 
-export function makeStatus(layout: Layout, tickets: readonly string[]): Element {
+export function makeStatus(layout: Layout): Element {
   const histories = new Map<string, NodeHistory>();
   for (const node of layout.nodes) {
     // A node that is rejoining may still have history from before it left.
@@ -29,7 +29,7 @@ export function makeStatus(layout: Layout, tickets: readonly string[]): Element 
     placeOrphans(activity);
   }
   const states = layout.nodes.flatMap((node) => stateOf(layout, node, histories));
-  return element('status', {}, [...states, ...ticketStates(layout, tickets)]);
+  return element('status', {}, states);
 }
 
 function stateOf(layout: Layout, node: GeneratedNode, histories: ReadonlyMap<string, NodeHistory>): readonly Element[] {
@@ -56,18 +56,6 @@ function presenceOf({ draw }: Layout, { state }: GeneratedNode): Readonly<Record
     join: draw.pick(['down', 'pending', 'member', 'banned']),
     expected: draw.pick(['member', 'down', undefined]),
   };
-}
-
-function ticketStates(layout: Layout, tickets: readonly string[]): readonly Element[] {
-  const { draw } = layout;
-  const states = [...new Set(tickets)].flatMap((id) => {
-    if (draw.chance(25)) return [];
-    const granted = draw.chance(60);
-    const standby = draw.feature('ticket standby', 25) ? 'true' : undefined;
-    draw.note(granted ? 'ticket granted' : 'ticket revoked');
-    return [element('ticket_state', { id, granted, standby, 'last-granted': granted ? '1782800000' : undefined })];
-  });
-  return states.length > 0 ? [element('tickets', {}, states)] : [];
 }
 
 function placeResource(activity: Activity, resource: GeneratedResource): void {

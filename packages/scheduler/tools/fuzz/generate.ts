@@ -53,9 +53,9 @@ export function generateCluster(seed: number, theme: Theme | null = null): Gener
     timeoutMs: options.timeoutMs,
   };
   const resources = element('resources', {}, makeResources(layout, options.placement));
-  const { constraints, tickets } = makeConstraints(layout, options.symmetric);
+  const constraints = makeConstraints(layout, options.symmetric);
   const topology = makeTopology(layout);
-  const status = makeStatus(layout, tickets);
+  const status = makeStatus(layout);
   const configuration = element('configuration', {}, [
     options.crmConfig,
     nodes,

@@ -46,7 +46,6 @@ const dependsOn =
 
 const TOPICS: Readonly<Record<string, Topic>> = {
   sets: dependsOn(({ children }) => children[0]?.name === 'resource_set'),
-  tickets: dependsOn(({ name }) => name === 'rsc_ticket'),
   rules: dependsOn(({ children }) => children[0]?.name === 'rule'),
   colocations: dependsOn(({ attributes }) => 'with-rsc' in attributes),
   orders: dependsOn(({ attributes }) => 'first' in attributes),

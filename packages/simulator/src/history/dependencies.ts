@@ -116,8 +116,8 @@ export class Dependencies {
     const later = new Set([dependent.primitive]);
     for (const id of later) for (const [first, then] of pairs) if (then === id) later.add(first);
     const holders = [...later].flatMap((id) => instances.of(id)).filter((each) => instances.isExempt(each));
-    // Other nodes may take over, so every stop is attempted. The log does not show whether a ticket is granted.
-    if (instances.rules.hasTickets || instances.inquorate.has(prerequisite.node)) return holders.length > 0;
+    // Other nodes may take over, so every stop is attempted.
+    if (instances.inquorate.has(prerequisite.node)) return holders.length > 0;
     // An unmanaged resource makes the resources before it on its own node unmanaged too, but not those on other nodes.
     return (
       prerequisite.node !== dependent.node &&

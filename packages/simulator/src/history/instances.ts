@@ -45,7 +45,7 @@ export const seemsUpAs = ({ periods }: LoggedInstance, role: ActiveRole): boolea
 export const nameOf = ({ name, node }: LoggedInstance): string => `${name} on ${node}`;
 
 export class Instances {
-  rules: Rules = { primitives: new Map(), dependencies: [], exclusions: [], colocations: [], hasTickets: false };
+  rules: Rules = { primitives: new Map(), dependencies: [], exclusions: [], colocations: [] };
   unmanaged: readonly InstanceSelector[] = [];
   readonly inquorate = new Set<string>();
   readonly #byPrimitive = new Map<string, LoggedInstance[]>();

@@ -58,7 +58,6 @@ export interface Rules {
   readonly dependencies: readonly DependencyRule[];
   readonly exclusions: readonly ExclusionRule[];
   readonly colocations: readonly ColocationRule[];
-  readonly hasTickets: boolean;
   /** The primitives that a change in progress has removed. */
   readonly removed?: ReadonlySet<string>;
 }
@@ -92,7 +91,6 @@ interface WrittenConstraint {
   readonly from?: string;
   readonly score?: number | 'must';
   readonly by?: string;
-  readonly ticket?: string;
 }
 
 interface WrittenDocument {
@@ -116,8 +114,7 @@ const OPPOSITE: Readonly<Record<string, string>> = {
 export function readRules(text: string): Rules {
   const document = parse(text) as WrittenDocument;
   const { primitives, dependencies, exclusions, colocations } = new RuleReader(document);
-  const hasTickets = (document.constraints ?? []).some(({ ticket }) => ticket !== undefined);
-  return { primitives, dependencies, exclusions, colocations, hasTickets };
+  return { primitives, dependencies, exclusions, colocations };
 }
 
 class RuleReader {
@@ -269,6 +266,5 @@ export function rulesDuringChange(before: Rules, after: Rules): Rules {
     ],
     exclusions: after.exclusions.filter(isKept),
     colocations: [],
-    hasTickets: before.hasTickets || after.hasTickets,
   };
 }

@@ -1,9 +1,7 @@
 /**
- * Tests that constraints that depend on node attributes, the time or a ticket apply exactly while their condition
- * holds.
+ * Tests that constraints that depend on node attributes or the time apply exactly while their condition holds.
  */
 
-import type { TicketState } from '@nyx/contract';
 import { findInstance, reportingOf } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { WITNESS } from '../../src/managed/world/documents.ts';
@@ -189,41 +187,6 @@ describe('a service whose clients cannot reach it', () => {
     cluster.runFor(10_000);
     expect(stops(cluster)).toEqual([]);
     expect(cluster.warnings('node-2')).not.toContain('NYX_CLUSTER_NETWORK_BROKEN');
-  });
-});
-
-describe('a ticket', () => {
-  const granted = (value: string) =>
-    ({ scope: 'ticket', owner: 'site-a', name: 'granted', value, delayMs: null }) as const;
-
-  it('lets a service run while it is granted', () => {
-    const cluster = Scene.started({ document: constrained('ticket: site-a, allows: service') });
-    expect(cluster.placeOf('web')).toBeNull();
-    cluster.write('node-2', granted('true'));
-    cluster.runUntil(() => cluster.placeOf('web') !== null, 30_000, 'the start of the service');
-    cluster.expectService('node-1');
-    cluster.write('node-2', granted('false'));
-    cluster.runUntil(() => cluster.placeOf('disk') === null, 30_000, 'the stop of the service');
-  });
-
-  it('can be granted, put in standby and revoked by an operator, and an unknown ticket is rejected', () => {
-    const cluster = Scene.started({ document: constrained('ticket: site-a, allows: service') });
-    const bring = (ticket: string, state: TicketState) => cluster.ask('node-2', { type: 'ticket', ticket, state });
-    expect(bring('site-a', 'granted').acceptance?.summary).toBe('ticket site-a is granted');
-    cluster.settle();
-    cluster.expectService('node-1');
-    bring('site-a', 'standby');
-    cluster.runUntil(() => cluster.placeOf('disk') === null, 30_000, 'the stop of the service');
-    expect(cluster.core('node-1').status().tickets).toEqual([{ id: 'site-a', granted: true, standby: true }]);
-    bring('site-a', 'active');
-    cluster.settle();
-    cluster.expectService('node-1');
-    bring('site-a', 'revoked');
-    cluster.runUntil(() => cluster.placeOf('disk') === null, 30_000, 'the stop of the service');
-    expect(bring('site-b', 'granted').refusal).toMatchObject({
-      code: 'NYX_CLUSTER_UNKNOWN_TICKET',
-      message: expect.stringContaining('did you mean site-a?'),
-    });
   });
 });
 

@@ -111,34 +111,16 @@ describe('the outcome of a command', () => {
     ]);
   });
 
-  it.each([
-    [
-      'is active on two nodes',
-      'multiple-active: block',
-      [],
-      'found running on node-1 and node-2, and multiple-active is block',
-    ],
-    [
-      'is frozen by the loss of its ticket',
-      'critical: true',
-      ['{ ticket: site, allows: single, on-loss: freeze }'],
-      'ticket site',
-    ],
-  ])(
-    'explains why a running resource that %s is blocked, and does not blame a later command',
-    (_, setting, constraints, reason) => {
-      const single = `single: { agent: "ocf:heartbeat:Dummy", ${setting} }`;
-      const cluster = Scene.started({ document: withMore([single]), isUnjudged: true });
-      const idle = cluster.placeOf('single') === 'node-1' ? 'node-2' : 'node-1';
-      if (constraints.length === 0) cluster.host(idle).agents?.startByHand('single');
-      const change = constraints.length === 0 ? CLEANUP : configure(withMore([single], constraints));
-      const blocked = { resource: 'single', why: expect.stringContaining(reason) };
-      expect(outcomeOf(cluster, change).blocked).toEqual([{ ...blocked, wasBefore: false }]);
-      expect(outcomeOf(cluster, { type: 'unstandby', nodes: 'all' }).blocked).toEqual([
-        { ...blocked, wasBefore: true },
-      ]);
-    },
-  );
+  it('explains why a resource that is active on two nodes is blocked, and does not blame a later command', () => {
+    const single = 'single: { agent: "ocf:heartbeat:Dummy", multiple-active: block }';
+    const cluster = Scene.started({ document: withMore([single]), isUnjudged: true });
+    const idle = cluster.placeOf('single') === 'node-1' ? 'node-2' : 'node-1';
+    cluster.host(idle).agents?.startByHand('single');
+    const reason = 'found running on node-1 and node-2, and multiple-active is block';
+    const blocked = { resource: 'single', why: expect.stringContaining(reason) };
+    expect(outcomeOf(cluster, CLEANUP).blocked).toEqual([{ ...blocked, wasBefore: false }]);
+    expect(outcomeOf(cluster, { type: 'unstandby', nodes: 'all' }).blocked).toEqual([{ ...blocked, wasBefore: true }]);
+  });
 
   it('of recover lists the resources taken over from the dead node', () => {
     const cluster = Scene.started({ document: withMore(), deviceWorks: () => false });

@@ -39,7 +39,6 @@ const model: Parameters<typeof placementAttributeChanges>[2] = {
     ],
     colocations: [],
     orders: [],
-    tickets: [],
   },
 };
 

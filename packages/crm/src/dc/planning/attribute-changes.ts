@@ -43,7 +43,6 @@ function affectsPlacement({ scope, name }: AgentAttribute, { constraints, option
     case 'utilization':
       return options.placementStrategy !== 'default';
     case 'ban':
-    case 'ticket':
       return true;
     case 'private':
     case 'cluster':

@@ -155,9 +155,7 @@ function notStopped(evidence: Evidence): string[] {
 }
 
 const mayStopServices = (command: ClusterCommand): boolean =>
-  command.type === 'stop' ||
-  (command.type === 'ticket' && (command.state === 'revoked' || command.state === 'standby')) ||
-  ('stopServices' in command && command.stopServices);
+  command.type === 'stop' || ('stopServices' in command && command.stopServices);
 
 /** An operator who lets services stop for lack of a node has not accepted that they fail on the next one. */
 function notRunning({ command, outcome: { blocked, incidents } }: Evidence): string[] {

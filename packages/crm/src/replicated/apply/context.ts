@@ -151,16 +151,6 @@ export type Consequence =
       readonly node: string;
       readonly changes: readonly AttributeChange[];
     }
-  /**
-   * A ticket was written. The reply waits for the disk write `commandId`, which is `null` outside the primary
-   * partition, where members do not write.
-   */
-  | {
-      readonly type: 'ticket-written';
-      readonly writeId: string;
-      readonly node: string;
-      readonly commandId: string | null;
-    }
   | {
       readonly type: 'accepted';
       readonly commandId: string;

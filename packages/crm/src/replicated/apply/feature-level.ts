@@ -38,7 +38,6 @@ const COMMAND_LEVELS: Readonly<Record<ClusterCommand['type'], number>> = {
   standby: 1,
   start: 1,
   stop: 1,
-  ticket: 1,
   unstandby: 1,
   'set-role': 1,
   'create-token': 1,

@@ -22,12 +22,6 @@ export function unknownResource(configuration: ClusterConfiguration, name: strin
   return refusalFor('unknown-resource', { name, near });
 }
 
-export function unknownTicket({ constraints }: ClusterConfiguration, name: string): Refusal {
-  const known = [...new Set(constraints.flatMap((each) => (each.kind === 'ticket' ? [each.ticket] : [])))];
-  const near = nearestWord(name, known) ?? null;
-  return refusalFor('unknown-ticket', { name, near });
-}
-
 /**
  * Returns the name of the node with this id. The current configuration takes precedence, because it includes nodes that
  * were added after this manager started. `roster`, from the local file, is the fallback.

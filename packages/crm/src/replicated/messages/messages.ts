@@ -480,7 +480,7 @@ const Settled = Type.Object({
 
 /** One attribute that an agent writes, or deletes where the value is null; see `state/agent-attributes.ts`. */
 export const AttributeChange = Type.Object({
-  scope: OneOf('permanent', 'transient', 'private', 'capacity', 'utilization', 'ban', 'cluster', 'ticket'),
+  scope: OneOf('permanent', 'transient', 'private', 'capacity', 'utilization', 'ban', 'cluster'),
   owner: Name,
   name: Name,
   value: Nullable(Type.String()),

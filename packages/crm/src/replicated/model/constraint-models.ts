@@ -17,7 +17,6 @@ import type {
   LocationConstraint,
   OrderConstraint,
   ResourceSet,
-  TicketConstraint,
 } from '@nyx/scheduler';
 import { GENERATED, INFINITY } from '@nyx/scheduler/replay';
 import { renderPhrase } from '../../reporting/phrases.ts';
@@ -42,7 +41,6 @@ const configuredConstraints = memoized(
     locations: constraints.flatMap(location),
     colocations: constraints.flatMap(colocation),
     orders: constraints.flatMap(orders),
-    tickets: constraints.flatMap(tickets),
   }),
 );
 
@@ -221,9 +219,3 @@ const setOf = (id: string, { steps, isOneEnough }: OrderedStage): ResourceSet =>
   requireAll: !isOneEnough,
   ...(steps[0] ? { action: steps[0].action } : {}),
 });
-
-const tickets = (constraint: ConstraintConfiguration): readonly TicketConstraint[] => {
-  if (constraint.kind !== 'ticket') return [];
-  const { id, ticket, resource, role, onLoss: lossPolicy } = constraint;
-  return [{ id, ticket, resource, ...(role === null ? {} : { role }), lossPolicy }];
-};

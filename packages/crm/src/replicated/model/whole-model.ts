@@ -53,7 +53,6 @@ import { findInstance, type OperationInFlight } from '../state/instance.ts';
 import { type KnownNode, knownNodes, mayRunOn, operationsOnOnlineNodes } from '../state/instance-queries.ts';
 import { effectiveOverrides, hasClusterMaintenance } from '../state/overrides.ts';
 import { nextAttemptMs } from '../state/retries.ts';
-import { ticketModels } from '../state/tickets.ts';
 import { restartedScores } from '../state/volume-standing.ts';
 import { usesWitness } from '../state/witness-terms.ts';
 import { cloneAttributes } from './clone-model.ts';
@@ -127,7 +126,6 @@ export function wholeModel(input: ModelInput): ClusterModel {
     // Each attempt changes the number of resources on a node, which would move others that have no stickiness.
     ...(state.retries.length > 0 && { retries: retryModels(state, now), isBalancingPaused: true }),
     withoutRetry: withoutRetry(configuration),
-    tickets: ticketModels(state.agentAttributes),
     ...instanceModels(state, configuration, now),
     inFlight: inFlight(state),
   };

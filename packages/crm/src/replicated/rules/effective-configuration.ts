@@ -82,8 +82,8 @@ function sectionOf(whole: Section, isSelected: (id: string) => boolean): Section
 const stopped = (meta: WrittenMeta): WrittenMeta => ({ ...meta, targetRole: 'Stopped' });
 
 /**
- * Stops the retired primitives of a section. The others get their committed meta options, operations, locations and
- * tickets, because the operator may need those to let the stops proceed.
+ * Stops the retired primitives of a section. The others get their committed meta options, operations and
+ * locations, because the operator may need those to let the stops proceed.
  */
 function whileHeld(held: Section, committed: ClusterConfiguration, retired: ReadonlySet<string>): Section {
   const current = new Map<string, Resource>(committed.resources.map((resource) => [resource.id, resource]));
@@ -103,7 +103,7 @@ function whileHeld(held: Section, committed: ClusterConfiguration, retired: Read
     if (next) kept.add(resource.id);
     return { ...now, meta: (next ?? now).meta };
   });
-  const isCurrent = (each: ConstraintConfiguration): boolean => 'resource' in each && kept.has(each.resource);
+  const isCurrent = (each: ConstraintConfiguration): boolean => each.kind === 'location' && kept.has(each.resource);
   // The number of a former constraint may now belong to another one.
   const former = held.constraints.flatMap((each) => (isCurrent(each) ? [] : { ...each, id: `${each.id} (former)` }));
   return { ...held, resources, constraints: [...former, ...committed.constraints.filter(isCurrent)] };

@@ -18,13 +18,12 @@ import { AttributeChange } from '../messages/messages.ts';
  * - `utilization`: the capacity that a resource uses.
  * - `ban`: bans the resource in `name` from the node until a cleanup.
  * - `cluster`: a cluster-wide attribute. The owner is the name of its attribute set.
- * - `ticket`: an attribute of a ticket, such as whether it is granted.
  */
 export type AttributeScope = AttributeChange['scope'];
 
 export const AgentAttribute = ReadonlyFields({
   scope: AttributeChange.properties.scope,
-  /** A node, resource, attribute set or ticket, depending on the scope. */
+  /** A node, resource or attribute set, depending on the scope. */
   owner: Text,
   name: Text,
   /** The latest value. Null if the attribute was deleted but plans still use its old value. */
@@ -72,7 +71,7 @@ export const withoutTransientOf = (table: AttributeTable, node: string): Attribu
   table.filter((entry) => entry.owner !== node || !endsWithNode(entry));
 
 export const isOfNode = ({ scope }: Pick<AgentAttribute, 'scope'>): boolean =>
-  !['cluster', 'utilization', 'ticket'].includes(scope);
+  !['cluster', 'utilization'].includes(scope);
 
 /** The table without the attributes of nodes and resources that are not configured any more. */
 export const withoutUnconfigured = (
@@ -81,7 +80,7 @@ export const withoutUnconfigured = (
   resources: readonly string[],
 ): AttributeTable =>
   table.filter((entry) => {
-    if (entry.scope === 'cluster' || entry.scope === 'ticket') return true;
+    if (entry.scope === 'cluster') return true;
     if (entry.scope === 'ban' && !resources.includes(entry.name)) return false;
     return (isOfNode(entry) ? nodes : resources).includes(entry.owner);
   });

@@ -22,7 +22,6 @@ import {
   insufficientCapacityCause,
   notAllowed,
   plannedNodes,
-  ticketNotHeld,
   unhealthyNodeCause,
 } from './root-causes.ts';
 import { whyUnmanaged } from './unmanaged.ts';
@@ -141,8 +140,6 @@ function causeOf(
       return source.startsWith('#') ? besideMembers(lookup, member, node) : byColocation(lookup, member, node, source);
     case 'clone-limit':
       return [enoughInstances(lookup, member)];
-    case 'ticket':
-      return [ticketNotHeld(lookup, source, base)];
     case 'utilization':
       return [insufficientCapacityCause(lookup, member, node)];
     case 'health':
@@ -373,12 +370,6 @@ function againstPromotion(
   if (score > -INFINITY) return [];
   if (kind === 'promotion') return [promotionScoreCause(lookup, member, node)];
   if (kind === 'target-role') return [stoppedOnPurpose(lookup, member.resource)];
-  if (kind === 'ticket') {
-    const [need] = lookup.model.constraints.tickets.filter(({ resource }) =>
-      lookup.refersTo(resource, member.resource),
-    );
-    return need ? [ticketNotHeld(lookup, need.ticket, need.resource)] : [];
-  }
   // The scheduler adds this ban itself, so the model has no constraint to describe.
   if (part.reason?.code === 'promoted-together') return [plainCause(contributionWords(part))];
   if (kind === 'location') return forbiddingLocation(lookup, source, member.resource, node);

@@ -1,4 +1,4 @@
-/** Root causes that rule out a node: instance limits, negative scores, tickets, node capacity and node health. */
+/** Root causes that rule out a node: instance limits, negative scores, node capacity and node health. */
 
 import { joinClauses, listed, t } from '@nyx/foundation';
 import { formatScore } from '../../model/score.ts';
@@ -76,23 +76,6 @@ export function enoughInstances(lookup: PlanIndex, { resource, top }: ResourceAs
   return plainCause(t`${top} already has its maximum number of instances${limit}`, {
     remedy: max === undefined ? null : remedy({ assumption: `set ${top} clone-max=${Number(max) + 1}` }),
     isOutscored: true,
-  });
-}
-
-export function ticketNotHeld({ model }: PlanIndex, ticket: string, resource: string): Cause {
-  const state = model.tickets.find(({ id }) => id === ticket);
-  const constraint = model.constraints.tickets.find((each) => each.ticket === ticket);
-  const named = constraint === undefined ? '' : t` (constraint ${constraint.id})`;
-  const sentence = state?.granted
-    ? t`${resource} requires ticket ${ticket}${named}, which is in standby`
-    : t`${resource} requires ticket ${ticket}${named}, which is not granted to this cluster`;
-  return plainCause(sentence, {
-    remedy: remedy({
-      instructions: state?.granted ? null : t`grant ${ticket} to this cluster after the other site has released it`,
-      command: `ticket ${state?.granted ? 'activate' : 'grant'} ${ticket}`,
-      assumption: `ticket ${ticket} ${state?.granted ? 'active' : 'granted'}`,
-    }),
-    isEverywhere: true,
   });
 }
 

@@ -8,7 +8,6 @@ import { failureCause, failureOn, type NodeFailure } from './failures.ts';
 import { nodeUnavailableCause } from './nodes.ts';
 import type { PlanIndex } from './plan-index.ts';
 import { clusterMaintenance, unmanaged } from './requests.ts';
-import { ticketNotHeld } from './root-causes.ts';
 
 /** The explanation for a resource on which the cluster takes no action. */
 export interface Inaction {
@@ -105,10 +104,7 @@ export function whyUnmanaged(lookup: PlanIndex, member: ResourceAssignment): rea
   if (!blocked) return [withoutFencing()];
   const twice = multipleActiveBlock(lookup, member);
   if (twice) return [twice];
-  const [need] = model.constraints.tickets.filter((each) => lookup.refersTo(each.resource, resource));
-  const failures = failuresOf(lookup, member);
-  if (need && failures.length === 0) return [ticketNotHeld(lookup, need.ticket, stripInstance(resource))];
-  return failures.map((failure) => {
+  return failuresOf(lookup, member).map((failure) => {
     const setting = onFail(lookup, failure);
     const why = setting === '' ? t`without fencing the cluster cannot confirm that the resource has stopped` : setting;
     return plainCause(t`${why}, so an operator must intervene`, { behind: [failureCause(failure)] });

@@ -48,13 +48,11 @@ export class LaunchFailureAloneNeverFences implements ManagedChecker {
       const node = core?.state.nodes.find(({ name }) => name === target);
       const isTargetOnline = isOnline(node);
       const isRequested = Boolean(node?.fenceRequests.length);
-      const hasTickets = core?.configuration?.constraints.some(({ kind }) => kind === 'ticket');
       const isNew = !node?.fencing;
       if (
         isNew &&
         isTargetOnline &&
         !isRequested &&
-        !hasTickets &&
         this.#notLaunched.has(target) &&
         !this.#failed.has(target) &&
         !this.#unfit.mayBeFenced(this.#cluster.host(target))

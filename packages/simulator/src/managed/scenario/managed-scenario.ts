@@ -8,14 +8,12 @@ import {
   type DocumentTerms,
   MIGRATING,
   nameOfNode,
-  SERVICE,
   SERVICE_MEMBERS,
   SINGLE_RESOURCES,
   WITNESS,
 } from '../world/documents.ts';
 import { drawSetting, RARE_SETTINGS } from '../world/rare-settings.ts';
 import { drawShape } from '../world/shapes.ts';
-import type { TicketTerms } from '../world/tickets.ts';
 import { drawVotes } from './changing-votes.ts';
 import { drawWitness } from './witness-faults.ts';
 
@@ -202,25 +200,6 @@ const withFaults =
   });
 
 /**
- * Randomly generates ticket constraints: one for the service group or its disk, plus one for the live-migrating
- * resource if there is one.
- */
-function drawTickets(resources: readonly string[], random: SeededRandom): readonly TicketTerms[] {
-  const need = (ticket: string, allows: string, isForPromotion: boolean): TicketTerms => ({
-    ticket,
-    allows,
-    resources: allows === SERVICE ? SERVICE_MEMBERS : [allows],
-    isForPromotion,
-    onLoss: random.pick(['stop', 'demote', 'fence', 'freeze'] as const),
-  });
-  const isForData = resources.includes(DATA) && random.chance(0.8);
-  return [
-    isForData ? need('site', DATA, random.chance(0.75)) : need('site', SERVICE, false),
-    ...(resources.includes(MIGRATING) ? [need('post', MIGRATING, false)] : []),
-  ];
-}
-
-/**
  * The `on-fail` combinations to choose from. Ignoring a failed stop is excluded, because it allows a resource to run
  * twice.
  */
@@ -233,18 +212,14 @@ const ON_FAIL: readonly NonNullable<DocumentTerms['onFail']>[] = [
   { monitor: 'ignore', start: 'ignore', stop: 'block' },
 ];
 
-/**
- * A scenario in which tickets are granted and revoked repeatedly. Half of its runs also use `on-fail: block` or
- * `ignore`.
- */
-const withTickets: Narrowed = (drawn, random) => {
+/** A scenario in which operations fail often, with `on-fail: block` or `ignore`. */
+const withOnFail: Narrowed = (drawn, random) => {
   const resources = drawn.terms.resources.filter((each) => !SINGLE_RESOURCES.includes(each) || each === MIGRATING);
-  const onFail = random.chance(0.5) ? random.pick(ON_FAIL) : null;
   return {
     ...drawn,
-    terms: { ...drawn.terms, resources, tickets: drawTickets(resources, random), ...(onFail ? { onFail } : {}) },
-    faults: { ...drawn.faults, crashManager: 6, crashAllManagers: 3, cutOff: 4, crashResource: onFail ? 8 : 2 },
-    failProbability: onFail ? 0.1 : drawn.failProbability,
+    terms: { ...drawn.terms, resources, onFail: random.pick(ON_FAIL) },
+    faults: { ...drawn.faults, crashManager: 6, crashAllManagers: 3, cutOff: 4, crashResource: 8 },
+    failProbability: 0.1,
     faultIntervalMs: [500, 6000],
     faultPhaseMs: 30_000,
   };
@@ -579,7 +554,7 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
   'launch-failures': (drawn) => ({ ...drawn, hasLaunchFaults: true }),
   unattended: (drawn) => ({ ...drawn, terms: { ...drawn.terms, fencing: 'devices' }, isUnattended: true }),
   unfenced: withoutFencing,
-  tickets: withTickets,
+  'on-fail': withOnFail,
   drbd: withDrbd,
   witness: (drawn, random) => sometimesReplacing(withWitness(drawn, random), random),
   replacements: withReplacements,

@@ -193,9 +193,7 @@ export class Operators {
     if (latest.shape) return { ...latest, stickiness, ...this.#changedShape(latest.shape, random) };
     if (latest.settings && random.chance(0.7))
       return { ...latest, stickiness, settings: otherSettings(latest.settings, random) };
-    // In scenarios with tickets, never remove a resource or make it unmanaged, because the cluster would then not stop
-    // it when its ticket is revoked.
-    switch (random.pick(latest.tickets ? (['stickiness', 'parameter'] as const) : CHANGES)) {
+    switch (random.pick(CHANGES)) {
       case 'stickiness':
         return { ...latest, stickiness };
       case 'maintenance':

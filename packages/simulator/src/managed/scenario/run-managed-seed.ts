@@ -11,7 +11,6 @@ import type { ManagedChecker } from '../checkers/checker.ts';
 import { ProceduresNeverFence } from '../checkers/procedures-never-fence.ts';
 import { ReplacedHostsStayPassive } from '../checkers/replaced-hosts.ts';
 import { RecipientsGetTheirEvents } from '../checkers/selected-alerts.ts';
-import { TicketsAreEnforced } from '../checkers/tickets.ts';
 import { SCENARIO_VERDICT_CHECKS, verdictCheckers } from '../checkers/true-verdict.ts';
 import { keepDamagingReporting } from '../world/corruption.ts';
 import { drawDifferingSettings, shareStateDisks } from '../world/differing-settings.ts';
@@ -24,6 +23,7 @@ import { AdvisedRepair } from './advised-repair.ts';
 import { RingReloads } from './changing-votes.ts';
 import { ClientFaults } from './client-faults.ts';
 import { stepClocks } from './clock-steps.ts';
+import { FailureCleaner } from './failure-cleaner.ts';
 import { describeIncompleteRecovery } from './full-recovery.ts';
 import { InterruptedFailovers } from './interrupted-failovers.ts';
 import { injectLaunchFaults } from './launch-faults.ts';
@@ -40,7 +40,6 @@ import { DETECTION_SKEW_MS, ringScenario } from './ring-scenario.ts';
 import { ShapeAgents } from './shape-agents.ts';
 import { SingleFailures } from './single-failures.ts';
 import { flapSpareLink } from './spare-links.ts';
-import { TicketOperators } from './ticket-operators.ts';
 import { drawWitnessEquipment } from './witness-faults.ts';
 import { WritingAgents } from './writing-agents.ts';
 
@@ -82,9 +81,6 @@ export interface ManagedRunResult {
   readonly coverage: ReadonlyMap<string, number>;
 }
 
-const mayFenceReachableNodes = ({ settings, tickets = [] }: DocumentTerms): boolean =>
-  fencesOnFailure(settings) || tickets.some(({ onLoss }) => onLoss === 'fence');
-
 /** Without fencing, each of two partitioned nodes continues alone. */
 const mayDiverge = ({ hasRecoveries, nodeCount, terms }: ManagedScenario): boolean =>
   hasRecoveries || (terms.fencing === 'unfenced' && nodeCount === 2);
@@ -93,12 +89,12 @@ const appliesTo = (scenario: ManagedScenario, checker: ManagedChecker): boolean 
   !(checker.isAboutReporting && scenario.damagesReporting) &&
   !(checker.needsFencing && scenario.terms.fencing === 'unfenced') &&
   !(checker.needsOneHistory && mayDiverge(scenario)) &&
-  !(checker.needsNoFencingOnFailure && mayFenceReachableNodes(scenario.terms));
+  !(checker.needsNoFencingOnFailure && fencesOnFailure(scenario.terms.settings));
 
 /** Returns the checkers that apply only to some scenarios. */
 const checkersOf = (
   cluster: ManagedCluster,
-  { terms: { tickets, onFail, alertEvents, witness }, hasProcedures, hasAcknowledgments }: ManagedScenario,
+  { terms: { onFail, alertEvents, witness }, hasProcedures, hasAcknowledgments }: ManagedScenario,
   { volume }: RandomBehavior,
 ): readonly ManagedChecker[] => [
   ...(witness === undefined ? [] : witnessCheckers(cluster)),
@@ -106,16 +102,15 @@ const checkersOf = (
   ...(hasProcedures ? [new ProceduresNeverFence(cluster)] : []),
   ...(hasAcknowledgments ? verdictCheckers(cluster, SCENARIO_VERDICT_CHECKS) : []),
   ...(alertEvents ? [new RecipientsGetTheirEvents(cluster, alertEvents)] : []),
-  ...(tickets ? [new TicketsAreEnforced(cluster, tickets)] : []),
   ...(onFail ? [new BlockedResourcesAreNotTouched(cluster, (operation) => onFail[operation] === 'block')] : []),
 ];
 
-/** The availability checker does not evaluate tickets, conditions or capacities. With those, it tests only promises. */
+/** With conditions, capacities, or blocked or ignored failures, the availability checker tests only promises. */
 const watchedService = (
-  { settings, tickets, shape }: DocumentTerms,
+  { settings, onFail, shape }: DocumentTerms,
   { volume, brokenAgents }: RandomBehavior,
 ): WatchedService => ({
-  resources: settings || tickets || shape ? [] : [DATA, ...SERVICE_MEMBERS],
+  resources: settings || onFail || shape ? [] : [DATA, ...SERVICE_MEMBERS],
   boundMs: AVAILABLE_WITHIN_MS,
   hasBrokenAgent: ({ name }) => [...brokenAgents].some(({ node, operation }) => node === name && operation === 'start'),
   ...(volume && { volume }),
@@ -249,10 +244,6 @@ function runPhases(cluster: ManagedCluster, parts: RunParts, nemesis: ManagedNem
   if (scenario.damagesReporting) keepDamagingReporting(cluster, random.stream('reporting'), faultsEndMs);
   if (scenario.hasLaunchFaults) injectLaunchFaults(cluster, random.stream('launch faults'), faultsEndMs);
   if (scenario.hasReplacements) new Replacements(cluster, oldHosts, random.stream('replacements'), faultsEndMs).begin();
-  const { tickets } = scenario.terms;
-  const keepers = tickets && new TicketOperators(cluster, tickets, random.stream('tickets'));
-  if (keepers) cluster.addChecker(keepers);
-  keepers?.begin(faultsEndMs, () => nemesis.strikeNow());
   runUntil(faultsEndMs);
   if (scenario.isUnattended) {
     nemesis.withdraw();
@@ -263,8 +254,9 @@ function runPhases(cluster: ManagedCluster, parts: RunParts, nemesis: ManagedNem
   nemesis.healAll();
   availability.restartClock();
   cluster.say('all faults are repaired');
+  const cleaner = scenario.terms.onFail && new FailureCleaner(cluster);
   const missing = (): string | null =>
-    keepers?.tidyUp() ?? describeIncompleteRecovery(cluster, (document) => operators.termsOf(document));
+    cleaner?.cleanUp() ?? describeIncompleteRecovery(cluster, (document) => operators.termsOf(document));
   const endMs = queue.nowMs + RECOVERY_MS;
   let wholeSinceMs: number | null = null;
   while (wholeSinceMs === null || queue.nowMs - wholeSinceMs < REST_MS) {

@@ -1,15 +1,15 @@
-/** The agents and the operator that keep the attributes, promotion scores and ticket of a generated shape up to date. */
+/** The agents that keep the attributes and promotion scores of a generated shape up to date. */
 import { findAttribute } from '@nyx/crm/core';
 import type { SeededRandom } from '../../world/seeded-random.ts';
 import type { ManagedChecker } from '../checkers/checker.ts';
 import { hasRoleOn } from '../checkers/world-history.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
-import { SHAPE_ATTRIBUTES, SHAPE_TICKET } from '../world/shapes.ts';
+import { SHAPE_ATTRIBUTES } from '../world/shapes.ts';
 import type { Operators } from './operators.ts';
 import type { RandomBehavior } from './random-behavior.ts';
 
-/** During the fault phase, each value is low now and then. Afterward, all are high and the ticket is granted. */
+/** During the fault phase, each value is low now and then. Afterward, all are high. */
 export class ShapeAgents implements ManagedChecker {
   readonly property = 'agents write the attributes that a shape depends on';
   evaluations = 0;
@@ -17,7 +17,7 @@ export class ShapeAgents implements ManagedChecker {
   readonly #operators: Operators;
   readonly #behavior: RandomBehavior;
   readonly #random: SeededRandom;
-  /** The attributes that are low at present, as `HOST NAME`, and the ticket while it is to be revoked. */
+  /** The attributes that are low at present, as `HOST NAME`. */
   readonly #low = new Set<string>();
 
   constructor(cluster: ManagedCluster, operators: Operators, behavior: RandomBehavior, random: SeededRandom) {
@@ -42,7 +42,6 @@ export class ShapeAgents implements ManagedChecker {
       for (const name of SHAPE_ATTRIBUTES.filter(isUsed)) this.#write(host, name, ['0', '1']);
       for (const id of resources.flatMap(({ clone, members }) => (clone?.key === 'promotable' ? members : [])))
         if (hasRoleOn(host, id, 'active')) this.#write(host, `master-${id}`, ['10', '1000']);
-      if (host === members[0] && isUsed(SHAPE_TICKET)) this.#keepTicket(host);
     }
   }
 
@@ -52,13 +51,5 @@ export class ShapeAgents implements ManagedChecker {
     if (!manager || findAttribute(manager.core.state.agentAttributes, change)?.value === value) return;
     this.#cluster.say(`an agent on ${owner} sets ${name} to ${value}`);
     manager.take({ type: 'write-attributes', writeId: `shape-${++this.evaluations}`, changes: [change] });
-  }
-
-  #keepTicket(host: ManagedHost): void {
-    const isWanted = !this.#isLow(SHAPE_TICKET);
-    const table = host.manager?.core.state.agentAttributes ?? [];
-    const isGranted = findAttribute(table, { scope: 'ticket', owner: SHAPE_TICKET, name: 'granted' })?.value === 'true';
-    if (isWanted !== isGranted)
-      this.#cluster.ask(host, { type: 'ticket', ticket: SHAPE_TICKET, state: isWanted ? 'granted' : 'revoked' });
   }
 }

@@ -5,7 +5,6 @@
 import type { RareSetting, SettingPlace } from './rare-settings.ts';
 import { rackAttributeOf, type Shape, shapeResourceLines } from './shapes.ts';
 import { thingOf } from './things.ts';
-import { type TicketTerms, ticketConstraint } from './tickets.ts';
 
 export interface WitnessTerms {
   /** Each number is a separate store. */
@@ -81,7 +80,6 @@ export interface DocumentTerms {
   readonly settings?: readonly RareSetting[];
   /** The `requires` value of each resource that does not use the default. */
   readonly requires?: Readonly<Record<string, string>>;
-  readonly tickets?: readonly TicketTerms[];
   /** The `on-fail` policy of each operation that does not use the default. */
   readonly onFail?: Readonly<Partial<Record<string, 'block' | 'ignore'>>>;
 }
@@ -282,7 +280,6 @@ export function documentOf(terms: DocumentTerms): string {
     ...(resources.includes(DATA) ? dataConstraints(terms, members.length > 0) : []),
     ...settingsAt(terms, 'constraints').map((constraint) => `  - ${constraint}`),
     ...(terms.shape?.constraints ?? []).map((constraint) => `  - ${constraint}`),
-    ...(terms.tickets ?? []).map((need) => `  - ${ticketConstraint(need)}`),
   ];
   const probe = terms.hasClientProbe ? [`    clients: "${SERVICE_ADDRESS}"`] : [];
   const options = settingsAt(terms, 'options');

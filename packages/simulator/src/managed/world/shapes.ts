@@ -27,8 +27,6 @@ export interface Shape {
 export const SHAPE_ATTRIBUTES: readonly string[] = ['reach', 'speed'];
 /** Returns the node attribute that a colocation can name under `by`. Of three nodes, two share a rack. */
 export const rackAttributeOf = (nodeId: number): string => `rack: ${nodeId === 1 ? 'left' : 'right'}`;
-/** The ticket of a shape. Operators grant it once the faults are repaired. */
-export const SHAPE_TICKET = 'site';
 
 /** Each kind with the options that define it. A kind that is listed twice is twice as likely. */
 const KINDS: readonly (readonly [kind: string, key?: 'clone' | 'promotable', options?: string])[] = [
@@ -85,10 +83,8 @@ class ConstraintDraw {
       for (const [rank, other] of earlier.entries())
         if (random.chance(rank === 0 ? 0.85 : 0.2)) this.#tie(resource, other);
     }
-    if (random.chance(0.08)) {
-      const loss = random.pick(['stop', 'demote']);
-      this.constraints.push(`{ ticket: ${SHAPE_TICKET}, allows: ${random.pick(resources).id}, on-loss: ${loss} }`);
-    }
+    // The fixed seeds of tests and mutants give other runs without this draw.
+    random.unit();
   }
 
   #locate(resource: ShapeResource): void {

@@ -1,5 +1,5 @@
 /**
- * Applies requests: one-time commands that do not change the versioned state, such as move, restart, ticket, cleanup,
+ * Applies requests: one-time commands that do not change the versioned state, such as move, restart, cleanup,
  * fence, recover, leave and failover tests.
  */
 
@@ -11,7 +11,7 @@ import { isLeaving, isOnline } from '../../machines/node-machine.ts';
 import { activityOf, primitivesActiveOn } from '../../model/activity.ts';
 import { recordCredentialUse, replySeq, writeTrigger } from '../../reporting/record.ts';
 import { commitRefusal, may, wouldHaveQuorum } from '../../rules/authority.ts';
-import { withChange, withoutBan } from '../../state/agent-attributes.ts';
+import { withoutBan } from '../../state/agent-attributes.ts';
 import {
   type ClusterState,
   type ConfiguredState,
@@ -23,7 +23,6 @@ import {
   versionOf,
 } from '../../state/cluster-state.ts';
 import { cleanUpInstances } from '../../state/failures.ts';
-import { ticketChanges } from '../../state/tickets.ts';
 import type { WallClock } from '../../state/writer.ts';
 import {
   type ApplyContext,
@@ -34,7 +33,7 @@ import {
   refuseCommand,
 } from '../context.ts';
 import { setMove } from '../instances/moves.ts';
-import { primitivesNamed, unknownNode, unknownResource, unknownTicket } from '../names.ts';
+import { primitivesNamed, unknownNode, unknownResource } from '../names.ts';
 import { trustDevicesAgain } from '../nodes/device-checks.ts';
 import { markConfirmedOff, pendingAbsentNodes } from '../nodes/presence.ts';
 import { sendNodeEvent } from '../nodes/transitions.ts';
@@ -121,22 +120,6 @@ export function decideMove(
     resource: moved,
     durable: true,
     then: () => setMove(state, { resource: moved, to, from }),
-  };
-}
-
-export function decideTicket(
-  { state, configuration, writer }: CommandContext,
-  { ticket, state: wanted }: CommandOf<'ticket'>,
-): RequestOutcome {
-  if (!configuration.constraints.some((each) => each.kind === 'ticket' && each.ticket === ticket))
-    return unknownTicket(configuration, ticket);
-  return {
-    summary: { code: 'ticket-changed', parameters: { ticket, state: wanted } },
-    durable: true,
-    then() {
-      for (const change of ticketChanges(ticket, wanted, writer.epochMs))
-        state.agentAttributes = withChange(state.agentAttributes, change);
-    },
   };
 }
 

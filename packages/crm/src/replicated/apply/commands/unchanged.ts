@@ -10,7 +10,6 @@ import { activityOf } from '../../model/activity.ts';
 import { replySeq } from '../../reporting/record.ts';
 import { may } from '../../rules/authority.ts';
 import { type CommittedState, isInStandby, isNodeOnline, versionOf, withCommitted } from '../../state/cluster-state.ts';
-import { hasTicketState } from '../../state/tickets.ts';
 import type { ApplyContext, CommandOf } from '../context.ts';
 import { primitivesNamed } from '../names.ts';
 import { namedNodes } from './changes.ts';
@@ -70,11 +69,6 @@ function isSatisfied(context: Configured, command: ClusterCommand): boolean {
       return !state.acknowledgments.some(({ id }) => id === command.id);
     case 'move':
       return isAtDestination(context, command);
-    case 'ticket':
-      return (
-        configuration.constraints.some((each) => each.kind === 'ticket' && each.ticket === command.ticket) &&
-        hasTicketState(state.agentAttributes, command.ticket, command.state)
-      );
     case 'put-user': {
       const known = userNamed(command.user.name);
       return known?.role === command.user.role && known.passwordDigest === command.user.passwordDigest;

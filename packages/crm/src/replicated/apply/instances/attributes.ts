@@ -1,6 +1,6 @@
 /**
  * Applies attribute writes from agents. A write of an unchanged value changes neither the state nor its revision,
- * because most agents write the same value on every monitor. Ticket writes are the exception.
+ * because most agents write the same value on every monitor.
  */
 import type { MessageOf } from '../../messages/messages.ts';
 import { type AgentAttribute, withChange, withoutDelay } from '../../state/agent-attributes.ts';
@@ -20,17 +20,7 @@ export function applyAttributes(context: ApplyContext, { writeId, changes }: Mes
     if (all.every((scope) => scope === 'private')) state.minorRevisions.private += 1;
     else if (all.every((scope) => scope === 'private' || scope === 'transient')) state.minorRevisions.transient += 1;
   }
-  const { sender: node, consequences } = context;
-  // Booth may grant a ticket to another site as soon as it gets the reply, so the write must be as durable as an
-  // operator's command.
-  const isOfTicket = writeId !== null && changes.some(({ scope }) => scope === 'ticket');
-  consequences.push({ type: 'attributes-written', writeId: isOfTicket ? null : writeId, node, changes });
-  if (!isOfTicket) return;
-  // Write even an unchanged ticket: its current value may not be on any disk yet.
-  state.revision += 1;
-  const commandId = context.partitionRole === 'primary' ? `${node} ${state.revision} ${writeId}` : null;
-  consequences.push({ type: 'ticket-written', writeId, node, commandId });
-  if (commandId !== null) consequences.push({ type: 'write', commandId });
+  context.consequences.push({ type: 'attributes-written', writeId, node: context.sender, changes });
 }
 
 /** Applies the DC's report that the dampening delay of an attribute has elapsed. */

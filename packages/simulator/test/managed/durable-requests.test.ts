@@ -1,0 +1,39 @@
+/** Tests when a request is acknowledged that one node has not received. See decision 0025. */
+import { expect, it } from 'vitest';
+import { document } from './documents.ts';
+import { Scene } from './scene.ts';
+
+it('one of two nodes does not acknowledge a request, because its peer may fence it', () => {
+  const cluster = Scene.started({ document: document(), deviceWorks: (target) => target === 'node-1' });
+  // Let the ring go idle. Its token then rests at node-1, so node-1 delivers its own message before any other node does.
+  cluster.runFor(2000);
+  cluster.cut('node-2');
+  const request = cluster.submit('node-1', { type: 'restart', resource: 'service' });
+  cluster.runUntil(() => cluster.fenced.length > 0);
+  cluster.settle();
+  expect(request.answer ?? {}).not.toHaveProperty('acceptance');
+});
+
+it('a request that two of three nodes have acknowledged survives the restart of their managers', () => {
+  const cluster = Scene.started({ nodeCount: 3, document: document('', 3), deviceWorks: () => false });
+  cluster.expectService('node-1');
+  let isAnswered = false;
+  cluster.cluster.addChecker({
+    property: 'no property: this checker only listens for replies',
+    evaluations: 0,
+    onStep(_host, _input, { replies }) {
+      if (replies.length === 0) return;
+      cluster.cluster.queue.after(0, () => {
+        isAnswered = true;
+        for (const name of ['node-1', 'node-2']) cluster.restartManager(name);
+        cluster.heal();
+      });
+    },
+  });
+  cluster.cut('node-3');
+  const request = cluster.submit('node-1', { type: 'move', resource: 'service', node: 'node-2' });
+  cluster.runUntil(() => isAnswered);
+  expect(request.answer).toHaveProperty('acceptance');
+  cluster.settle();
+  cluster.expectService('node-2');
+});
