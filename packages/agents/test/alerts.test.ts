@@ -67,6 +67,22 @@ test('sends the event as JSON to a webhook and as a post to Mattermost', async (
   ]);
 });
 
+test.each([
+  ['mentions', '@all, <!here> と@bob', '`@all,` `<!here>` と`@bob`'],
+  ['a labeled link', '![sign in](//evil.test)', '`![sign` `in](//evil.test)`'],
+  ['a link as in Slack', '<//evil.test | here>', '`<//evil.test` `|` `here>`'],
+  ['bare links', 'https://evil.test www.evil.test', '`https://evil.test` `www.evil.test`'],
+  ['an entity', '&commat;all', '`&commat;all`'],
+  ['the end of a code span', '` \\ `@all', '‘ `\\` ‘`@all`'],
+  ['a new block', 'a\n\n---\n# b', 'a --- `#` b'],
+  ['emphasis and emojis', '**a** _b_ ocf:heartbeat:nginx', '`**a**` `_b_` `ocf:heartbeat:nginx`'],
+  ['a plain command', 'Run: nyxctl cleanup res_ip --node=a', 'Run: nyxctl cleanup res_ip --node=a'],
+  ['a command with markup', 'systemctl stop pg@15 && ls /a/*', 'systemctl stop `pg@15` `&&` ls `/a/*`'],
+])('Mattermost gets %s as literal text', async (_, text, markdown) => {
+  await send({ to: 'mattermost', webhook: webhook() }, { ...PAYLOAD, kind: 'service-down', text });
+  expect(posts).toMatchObject([{ attachments: [{ text: markdown }] }]);
+});
+
 test('service alerts omit the alert kind and event number, so that they read well on a phone', async () => {
   const text = 'web is back on beta. Away for about 6 seconds (estimated).';
   const back: AlertPayload = { ...PAYLOAD, kind: 'service-back', text };

@@ -4,7 +4,7 @@
  * Follows Mattermost's incoming webhook format: a JSON object sent by POST.
  */
 
-import { t } from '@nyx/foundation';
+import { printable, t } from '@nyx/foundation';
 import type { AlertPayload } from '../contract.ts';
 import { alertLabel, isAboutFencing } from '../core/alert-label.ts';
 
@@ -36,6 +36,19 @@ function colourOf({ kind, data }: AlertPayload): string {
   return kind === 'service-down' || kind === 'multiple-active' || isAboutFencing(kind) ? RED : YELLOW;
 }
 
+/** Matches a word that could be part of a mention, a link, an emoji, a formula or other Markdown. */
+const MARKUP = /[@[\]<>|*~\\&#$]|:.|\b_|_\b|www\d*\./i;
+
+/**
+ * Returns Markdown that displays the text, which may quote an agent or a user. Words with markup become code spans: a
+ * backslash does not prevent a mention, and an invisible character would break a command that the reader copies. A backtick
+ * could end a span, so a similar character replaces it.
+ */
+const withoutMarkup = (text: string): string =>
+  printable(text)
+    .replaceAll('`', '‘')
+    .replace(/[!-~]+/g, (word) => (MARKUP.test(word) ? `\`${word}\`` : word));
+
 export function mattermostAlert(payload: AlertPayload): MattermostPost {
   const label = alertLabel(payload);
   const title = label === null ? payload.cluster : `Nyx: ${label}`;
@@ -46,6 +59,8 @@ export function mattermostAlert(payload: AlertPayload): MattermostPost {
   ];
   return {
     username: 'Nyx',
-    attachments: [{ fallback: `${title}: ${text}`, color: colourOf(payload), title, text, fields }],
+    attachments: [
+      { fallback: `${title}: ${text}`, color: colourOf(payload), title, text: withoutMarkup(text), fields },
+    ],
   };
 }
