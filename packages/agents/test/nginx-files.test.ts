@@ -67,6 +67,16 @@ asRoot("an nginx that the service's user started is found by its pid file, but a
   expect([await run('monitor'), await run('stop'), isAlive(pid)]).toEqual([0, 0, false]);
 });
 
+asRoot.each([0, OTHER_USER])(
+  "a stale pid file of user %i does not make a third user's process the server",
+  async (owner) => {
+    const pid = await startNamedNginx(bed.path('conf'), OTHER_USER - 1);
+    writeFileSync(pidFile, `${pid}\n`, { mode: 0o644 });
+    chownSync(pidFile, owner, owner);
+    expect([await run('monitor'), await run('stop'), isAlive(pid)]).toEqual([OCF_EXIT.notRunning, 0, true]);
+  },
+);
+
 test.each([
   ['a pattern that backtracks', `include ${'*a'.repeat(30)}b;`],
   ['many patterns that match nothing', Array.from({ length: 300 }, (_, index) => `include ${index}*;`).join('')],

@@ -93,6 +93,9 @@ function isNginx(pid: number): boolean {
   return name === 'nginx' && state !== 'Z' && state !== 'X';
 }
 
+const isOwnedBy = (pid: number, uid: number | undefined): boolean =>
+  readKernelFile(`/proc/${pid}/status`).includes(`\nUid:\t${uid}\t`);
+
 const configurationOf = ({ parameters }: BuiltinCall): string => parameters.configfile || CONFIGURATION;
 
 /** Returns the words of the command line; none for a process in a container, where the same path is a different file. */
@@ -110,7 +113,10 @@ async function runningAs(pidFile: string, call: BuiltinCall): Promise<number | n
   const read = await readSmallFile(pidFile);
   const pid = Number(read?.text?.trim());
   if (!Number.isInteger(pid) || pid <= 1 || !isNginx(pid)) return null;
-  if (read?.isTrusted || call.programs.groupProcesses().some((each) => each.pid === pid)) return pid;
+  if (call.programs.groupProcesses().some((each) => each.pid === pid)) return pid;
+  // After a crash, any user can start processes with this name until one gets the pid in the stale file.
+  if (read?.onlyWriter !== undefined && !isOwnedBy(pid, read.onlyWriter) && !isOwnedBy(pid, 0)) return null;
+  if (read?.isTrusted) return pid;
   const title = (await commandWords(pid)).join(' ');
   const used = / -c ?(\S+)/.exec(title)?.[1] ?? (title.startsWith('nginx: master') ? CONFIGURATION : null);
   const real = used && (await canonicalPath(resolve(PREFIX, used)));
@@ -124,7 +130,7 @@ async function runningAs(pidFile: string, call: BuiltinCall): Promise<number | n
  */
 async function startedWith(file: string): Promise<number | null> {
   for (const pid of processIds().filter(isNginx)) {
-    if (!readKernelFile(`/proc/${pid}/status`).includes(`\nUid:\t${process.getuid?.()}\t`)) continue;
+    if (!isOwnedBy(pid, process.getuid?.())) continue;
     const words = await commandWords(pid);
     if (words.includes(PROGRAM) && words.includes(file)) return pid;
   }

@@ -93,6 +93,8 @@ interface SmallFile {
   readonly text: string | null;
   /** True if no other user can have written the file or linked it to the path. */
   readonly isTrusted?: boolean;
+  /** The UID of the owner, unless other users may write the file too. */
+  readonly onlyWriter?: number;
 }
 
 /**
@@ -111,12 +113,13 @@ export const readSmallFile = (path: string): Promise<SmallFile | null> =>
       const file = await open(`/proc/self/fd/${reference.fd}`, constants.O_RDONLY | constants.O_NONBLOCK);
       const { buffer, bytesRead } = await file.read(Buffer.alloc(status.size)).finally(() => file.close());
       const realPath = await readlink(`/proc/self/fd/${reference.fd}`);
+      const isShared = (status.mode & (constants.S_IWGRP | constants.S_IWOTH)) !== 0;
       const isTrusted =
         status.uid === process.geteuid?.() &&
         status.nlink === 1 &&
-        (status.mode & (constants.S_IWGRP | constants.S_IWOTH)) === 0 &&
+        !isShared &&
         (realPath === path || realPath === (await trustedRealPath(path).catch(() => null)));
-      return { text: buffer.toString('utf8', 0, bytesRead), isTrusted };
+      return { text: buffer.toString('utf8', 0, bytesRead), isTrusted, ...(!isShared && { onlyWriter: status.uid }) };
     } catch {
       return { text: null };
     } finally {

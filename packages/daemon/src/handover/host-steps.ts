@@ -58,10 +58,15 @@ async function readUnits(): Promise<Pick<UndoRecord, 'enabled' | 'active'>> {
   return { enabled: matching(/^UnitFileState=enabled/m), active: matching(/^ActiveState=(?!inactive|failed)/m) };
 }
 
-async function runningPrograms(): Promise<readonly string[]> {
+/** Returns the names of the processes of root and of Pacemaker's user. Any other user could choose a name to block a step. */
+export async function runningPrograms(): Promise<readonly string[]> {
+  const owners = ['0', await run('id', ['--user', 'hacluster']).catch(() => '0')];
   const names = [];
-  for (const pid of (await readdir('/proc')).filter((name) => /^\d+$/.test(name)))
-    names.push((await readFile(`/proc/${pid}/comm`, 'utf8').catch(() => '')).trim());
+  for (const pid of (await readdir('/proc')).filter((name) => /^\d+$/.test(name))) {
+    const status = await readFile(`/proc/${pid}/status`, 'utf8').catch(() => '');
+    const [, name = '', owner = ''] = /^Name:\t([^\n]*)\n.*\nUid:\t(\d+)/s.exec(status) ?? [];
+    if (owners.includes(owner)) names.push(name);
+  }
   return names;
 }
 
