@@ -1,8 +1,9 @@
 /** Tests supervision of real processes that stop responding, crash or hang. */
-import { type ChildProcess, spawn } from 'node:child_process';
+import { type ChildProcess, execFile, spawn, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
 import { afterEach, describe, expect, it } from 'vitest';
 import { RingBed, type RingUnderTest, reached } from './real-rings.ts';
 
@@ -129,6 +130,24 @@ describe('a supervised program', () => {
       if (reasons.length > 0) break;
     }
     expect(reasons).toEqual(['process-died']);
+  });
+
+  it('in another PID namespace can only be reported, because its PID names an unrelated process', async ({ skip }) => {
+    const contained = ['--map-root-user', '--pid', '--fork'];
+    skip(spawnSync('unshare', [...contained, 'true']).status !== 0);
+    const { ring } = await newBed(1).start(0);
+    const unrelated = spawn('sleep', ['infinity']);
+    children.push(unrelated);
+    const script = `
+      import { connectRing } from '${new URL('../src/client/index.ts', import.meta.url)}';
+      Object.defineProperty(process, 'pid', { value: ${unrelated.pid} });
+      for (const recovery of ['quit', 'restart', 'report']) {
+        const ring = await connectRing({ socketPath: '${ring.socketPath}' });
+        console.log(await ring.supervise({ name: recovery, intervalMs: 0, recovery }).then(() => 'accepted', String));
+        await ring.close();
+      }`;
+    const { stdout } = await promisify(execFile)('unshare', [...contained, process.execPath, '--eval', script]);
+    expect(stdout).toMatch(/^(.*PID namespace.*\n){2}accepted\n$/);
   });
 
   it('cannot be the ring process itself or use a name that is taken', async () => {

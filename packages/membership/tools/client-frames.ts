@@ -15,6 +15,7 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { nodeId, nodeName, silentLog } from '@nyx/foundation';
 import { CLIENT_FORMAT, encodePreamble, FRAME_BYTES_MAX, writeLength } from '../src/client/frame-stream.ts';
 import { connectRing, type GroupHandle, type RingClient } from '../src/client/index.ts';
+import { ownPidNamespace } from '../src/client/pid-namespace.ts';
 import { startRing } from '../src/io/start-ring.ts';
 import { TIMING_PROFILES } from '../src/io/timing-profiles.ts';
 import { ClientFrame, type RegistryOperation, type RequestBody } from '../src/protocol/client.ts';
@@ -161,7 +162,8 @@ class Frames {
     const intervalMs = chance.isOneIn(50) ? 2 ** 32 - 1 : ([0, 1, 20, 5000][chance.below(4)] ?? 0);
     const processId = NO_PROCESS + chance.below(9);
     const [byPing, whileQuorate, vital] = [chance.isOneIn(2), chance.isOneIn(4), chance.isOneIn(2)];
-    return { type: 'supervise', name, intervalMs, processId, byPing, recovery, whileQuorate, vital };
+    const pidNamespace = ownPidNamespace();
+    return { type: 'supervise', name, intervalMs, processId, pidNamespace, byPing, recovery, whileQuorate, vital };
   }
 
   /** Returns the next length-prefixed frame. One in `faultyOneIn` frames is mutated. */

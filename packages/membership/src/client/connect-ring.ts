@@ -27,6 +27,7 @@ import {
 import { UnreadEvents } from './event-queue.ts';
 import { CLIENT_FORMAT, decodePreamble, encodePreamble, FrameReader, PREAMBLE_BYTES } from './frame-stream.ts';
 import { FrameWriter } from './frame-writer.ts';
+import { ownPidNamespace } from './pid-namespace.ts';
 import { createRegistryClient } from './registry-client.ts';
 import type { GroupHandle, RingClient, RingClientOptions } from './ring-client.ts';
 import { type SupervisedProcess, type SupervisionOptions, superviseBy } from './supervised-process.ts';
@@ -261,6 +262,7 @@ class RingConnection implements RingClient {
       name: options.name,
       intervalMs: Math.ceil(options.intervalMs),
       processId: process.pid,
+      pidNamespace: ownPidNamespace(),
       byPing: options.isHealthy !== undefined,
       recovery: options.recovery,
       whileQuorate: options.whileQuorate ?? false,

@@ -7,7 +7,9 @@ const decoded = (body: RequestBody) => decodeRequest(ClientFrame.encode({ reques
 // Node.js timers fire immediately if the delay exceeds 2^31 ms.
 test('limits intervals to what a timer supports', () => {
   const terms = { name: 'p', processId: 0, byPing: false, recovery: '', whileQuorate: false, vital: false };
-  expect(() => decoded({ type: 'supervise', intervalMs: 2 ** 31, ...terms })).toThrow('must be at most');
+  expect(() => decoded({ type: 'supervise', intervalMs: 2 ** 31, pidNamespace: '', ...terms })).toThrow(
+    'must be at most',
+  );
 });
 
 test('accepts the largest valid registry request, and rejects an oversized one', () => {

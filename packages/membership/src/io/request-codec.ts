@@ -5,6 +5,7 @@
  * MalformedFrame}.
  */
 import { type Incarnation, isIncarnation, isNodeId, type NodeId, type NyxError, truncated } from '@nyx/foundation';
+import { ownPidNamespace } from '../client/pid-namespace.ts';
 import { encodeRegistryValue } from '../client/registry-client.ts';
 import { encodeGroupConfiguration, encodeMembership, MalformedFrame } from '../client/view-codec.ts';
 import type { GroupConfiguration, GroupMember, MembershipView, PeerSilence, RingStatus } from '../contract.ts';
@@ -131,7 +132,8 @@ function superviseOf(body: Extract<RequestBody, { type: 'supervise' }>): ClientR
     throw new MalformedFrame('the recovery policy of a supervised process must be quit, restart or report');
   const check = body.byPing ? 'ping' : 'event';
   const terms: SupervisionTerms = { name, check, intervalMs, recovery, whileQuorate, vital };
-  return { type: 'supervise', processId: processId === 0 ? null : processId, terms };
+  const hasLocalPid = processId !== 0 && body.pidNamespace === ownPidNamespace();
+  return { type: 'supervise', processId: hasLocalPid ? processId : null, terms };
 }
 
 const encodeEntry = (entry: RegistryEntry) => ({ key: entry.key, value: encodeRegistryValue(entry) });

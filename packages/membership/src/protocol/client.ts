@@ -24,6 +24,7 @@ const Supervise = message({
   recovery: [5, string],
   whileQuorate: [6, bool],
   vital: [7, bool],
+  pidNamespace: [8, string],
 });
 
 const RegistryKey = message({ key: [1, string] });

@@ -80,7 +80,8 @@ export class SupervisionCore {
   #admit(client: number, processId: number | null, terms: SupervisionTerms, nowMs: number): Registration {
     const refused = (reason: string): Registration => ({ accepted: false, reason });
     if (this.#ofClient(client)) return refused('this connection has already registered a process for supervision');
-    if (terms.recovery !== 'report' && processId === null) return refused('the process did not report its PID');
+    if (terms.recovery !== 'report' && processId === null)
+      return refused('the process has reported no PID in the PID namespace of nyxd, so its recovery must be "report"');
     const known = this.#byName.get(terms.name);
     if (known?.phase === 'ending') return refused(`the previous process named ${terms.name} has not exited yet`);
     if (known && known.client !== null) return refused(`another process is already registered as ${terms.name}`);
