@@ -36,6 +36,12 @@ async function openScreen(page: Page, screen: (typeof SCREENS)[number]): Promise
   await page.locator(CONTENT[screen]).first().waitFor();
 }
 
+async function signOut(page: Page): Promise<void> {
+  await page.locator('.own summary').click();
+  await page.getByRole('button', { name: 'Sign out', exact: true }).click();
+  await page.getByLabel('Password').waitFor();
+}
+
 /** True if every node reports a running service and no problem with a code. */
 async function isHealthy(session: ClusterSession): Promise<boolean> {
   const well = (await session.statuses()).filter(
@@ -105,9 +111,7 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     await goTo(page, '#/cluster/resource/res_nginx');
     await page.getByRole('complementary').getByText('Agent', { exact: true }).waitFor();
     expect(await page.getByRole('button', { name: 'Stop' }).count()).toBe(0);
-    await page.getByText('alice', { exact: true }).click();
-    await page.getByRole('button', { name: 'Sign out', exact: true }).click();
-    await page.getByLabel('Password').waitFor();
+    await signOut(page);
     await cluster().lab.api(second).setRole('alice', 'operator');
     await tryWith(page, 'correct horse battery');
     await page.getByRole('button', { name: 'Stop' }).waitFor();
@@ -383,12 +387,28 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     },
   );
 
-  it('shows an error if signing out everywhere fails', async () => {
-    const page = await visitor.enter(cluster().nodes[0] ?? '');
+  it('ends the session on every node when the user signs out', async () => {
+    const { nodes } = cluster();
+    const page = await visitor.enter(nodes[0] ?? '');
+    const { token } = JSON.parse(await page.evaluate<string>("localStorage.getItem('nyx-session')"));
+    const curl = ['curl', '-sko/dev/null', '-w%{http_code}', '-H@-', 'https://localhost:2224/api/v1/session'];
+    const statusOn = async (node: string) =>
+      (await cluster().lab.exec(node, curl, `authorization: Bearer ${token}`)).stdout;
+    for (const node of nodes) expect(await statusOn(node)).toBe('200');
+    await signOut(page);
+    for (const node of nodes) expect(await statusOn(node)).toBe('401');
+    expect(await page.getByRole('alert').count()).toBe(0);
+  });
+
+  it('discards the token and warns if the user signs out and the cluster does not confirm it', async () => {
+    const [node = ''] = cluster().nodes;
+    const page = await visitor.enter(node);
     await page.route(/\/api\/v1\/session$/, (route) => route.abort());
-    await page.locator('.own summary').click();
-    await page.getByRole('button', { name: 'Sign out everywhere' }).click();
-    await page.locator('.own').getByRole('alert').waitFor();
+    await signOut(page);
+    expect(await page.evaluate("localStorage.getItem('nyx-session')")).toBeNull();
+    const warning = page.getByRole('alert').filter({ hasText: 'may stay valid' });
+    const advice = (await warning.locator('code').textContent()) ?? 'false';
+    expect(await cluster().lab.exec(node, ['sh', '-c', advice])).toMatchObject({ status: 0 });
   });
 
   it('loads in eight tabs at once', async () => {

@@ -149,14 +149,8 @@ async function takeAll(session: ClusterSession, studio: Studio): Promise<void> {
     verdict.problems.every(({ id }) => id.startsWith('failover')),
   );
   await take(studio, pages, SCENES);
-  await take(studio, pages, {
-    async 'sign-in'(page) {
-      await SCENES.cluster(page);
-      await page.locator('.own summary').click();
-      await page.getByRole('button', { name: /^(Sign out|サインアウト)$/ }).click();
-      await page.locator('[type="password"]').waitFor();
-    },
-  });
+  await session.nyxctl('nyx-secondary', 'user', 'sign-out', 'hacluster');
+  await take(studio, pages, { 'sign-in': (page) => page.locator('[type="password"]').waitFor() });
 }
 
 // Without a Japanese font, the browser would silently draw empty boxes.

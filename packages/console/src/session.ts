@@ -74,6 +74,24 @@ export async function signIn(
   by: { readonly name: string; readonly password: string } | { readonly code: string },
 ): Promise<void> {
   keepSession(await parseResponse<Session>(await send('POST', 'session', by, undefined, null)));
+  failedSignOut.value = null;
+}
+
+const SIGN_OUT_TIMEOUT_MS = 10_000;
+
+/** The last sign-out, if the cluster has not confirmed it. */
+export const failedSignOut = signal<{ readonly name: string; readonly reason: string } | null>(null);
+
+/** Ends all of the user's sessions on every node. The browser discards its token even if that fails. Never rejects. */
+export async function signOut({ name }: Session): Promise<void> {
+  // The user may close the tab before the response arrives.
+  localStorage.removeItem(KEY);
+  try {
+    await send('DELETE', 'session', undefined, AbortSignal.timeout(SIGN_OUT_TIMEOUT_MS));
+  } catch (error) {
+    failedSignOut.value = { name, reason: error instanceof ApiError ? error.message : texts().page.unreachable };
+  }
+  keepSession(null);
 }
 
 /**

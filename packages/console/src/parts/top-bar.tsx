@@ -4,7 +4,7 @@ import { signal } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
 import { seenMs } from '../live.ts';
 import { linkTo, place, SCREENS } from '../place.ts';
-import { keepSession, send, session } from '../session.ts';
+import { session, signOut } from '../session.ts';
 import { LANGUAGES, type Language, language, setLanguage, texts } from '../texts/index.ts';
 import { secondsOf } from '../texts/times.ts';
 import { displayedHealth } from './verdict-banner.tsx';
@@ -14,14 +14,9 @@ export const isChangingPassword = signal(false);
 
 function Own() {
   const t = texts().page;
-  const [refusal, setRefusal] = useState<string | null>(null);
+  const [isSigningOut, setSigningOut] = useState(false);
   const own = session.value;
   if (own === null) return null;
-  const everywhere = (): Promise<void> =>
-    send('DELETE', 'session').then(
-      () => keepSession(null),
-      (error: Error) => setRefusal(error.message),
-    );
   return (
     <details class="own">
       <summary>{own.name}</summary>
@@ -62,17 +57,18 @@ function Own() {
         >
           {t.changePassword}…
         </button>
-        <button type="button" class="quiet" onClick={() => keepSession(null)}>
+        <button
+          type="button"
+          class="quiet"
+          disabled={isSigningOut}
+          onClick={() => {
+            setSigningOut(true);
+            void signOut(own);
+          }}
+        >
           {t.signOut}
         </button>
-        <button type="button" class="quiet" onClick={everywhere}>
-          {t.signOutEverywhere}
-        </button>
-        {refusal === null ? null : (
-          <p role="alert" class="refusal">
-            {refusal}
-          </p>
-        )}
+        <p class="muted">{t.signOutScope}</p>
       </div>
     </details>
   );

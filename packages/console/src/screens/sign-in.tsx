@@ -1,6 +1,7 @@
 /** The sign-in screen. Users sign in with a name and password, or with the link that `nyxctl console` prints. */
+import { shellWord } from '@nyx/foundation/printable';
 import { useEffect, useState } from 'preact/hooks';
-import { ApiError, comesByLink, signIn } from '../session.ts';
+import { ApiError, comesByLink, failedSignOut, signIn } from '../session.ts';
 import { texts } from '../texts/index.ts';
 
 /**
@@ -56,6 +57,13 @@ export function SignInScreen() {
         <h1>{t.signIn.title}</h1>
         {/* The node does not reveal its name before sign-in, not even in its certificate. */}
         <b class="muted">{location.hostname}</b>
+        {failedSignOut.value && (
+          <p role="alert" class="refusal">
+            {t.signIn.notSignedOut}
+            <code>nyxctl user sign-out {shellWord(failedSignOut.value.name)}</code>
+            {failedSignOut.value.reason}
+          </p>
+        )}
         <label>
           {t.signIn.name}
           <input

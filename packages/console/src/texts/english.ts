@@ -25,7 +25,7 @@ export const english = {
     lookLabel: 'Theme',
     changePassword: 'Change password',
     signOut: 'Sign out',
-    signOutEverywhere: 'Sign out everywhere',
+    signOutScope: 'Signing out ends the sessions of this user on all devices.',
     signedInAs: (name: string, role: string) => `${name} (${role})`,
     seenBy: (node: string) => `as seen by ${node}`,
     close: 'Close',
@@ -51,6 +51,8 @@ export const english = {
     act: 'Sign in',
     working: 'Signing in',
     hint: 'To create a user, run as root on any node:',
+    notSignedOut:
+      'This browser is signed out, but your sessions may stay valid for up to 12 hours. When the cluster accepts changes, sign in and out again, or run as root:',
     wrong: 'Wrong name or password.',
     byLink: 'To sign in with a one-time link instead, run on this node:',
     tooMany: 'Too many attempts. Try again in a minute.',

@@ -22,7 +22,7 @@ export const japanese: Wording = {
     lookLabel: '配色',
     changePassword: 'パスワードを変更',
     signOut: 'サインアウト',
-    signOutEverywhere: '全端末でサインアウト',
+    signOutScope: 'サインアウトすると、このユーザーのセッションは全端末で終了します。',
     signedInAs: (name, role) => `${name}（${role}）`,
     seenBy: (node) => `${node} から見た状態`,
     close: '閉じる',
@@ -47,6 +47,8 @@ export const japanese: Wording = {
     act: 'サインイン',
     working: 'サインインしています',
     hint: 'ユーザーがまだない場合は、いずれかのノードで root として実行してください:',
+    notSignedOut:
+      'このブラウザーからはサインアウトしましたが、セッションは最長 12 時間有効なままの可能性があります。クラスタを変更できる状態で、サインインとサインアウトをやり直すか、root として実行してください:',
     wrong: 'ユーザー名またはパスワードが違います。',
     byLink: 'リンクを使えばすぐにサインインできます。このノードで実行してください:',
     tooMany: '試行回数が多すぎます。1 分後にやり直してください。',
