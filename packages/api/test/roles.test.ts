@@ -86,3 +86,12 @@ it("leaves the fence devices out of an operator's cleanup", async () => {
     expect('skipsFenceDevices' in (bed.service.commands.at(-1) ?? {})).toBe(kind === 'operator');
   }
 });
+
+it('lets only an administrator acknowledge a security warning', async () => {
+  for (const [kind, token] of credentials.filter(([each]) => ALLOWED.operator?.includes(each))) {
+    const acknowledge = (id: string) => statusOf(`POST /api/v1/acknowledgments/${id}`, token, '?reason=known');
+    expect(await acknowledge('link-0k3f9a')).toBe(202);
+    for (const id of ['security-0k3f9a', '%73ecurity-0k3f9a'])
+      expect(await acknowledge(id)).toBe(kind === 'operator' ? 403 : 202);
+  }
+});

@@ -34,6 +34,7 @@ export const PROBLEM_KINDS = [
   'data',
   'link',
   'warning',
+  'security',
   'failure',
   'failover',
   'busy',
@@ -171,7 +172,7 @@ export const worstSeverity = (all: readonly { readonly severity: HealthSeverity 
   SEVERITIES.find((severity) => all.some((each) => each.severity === severity)) ?? 'ok';
 
 /** Returns the kind of a problem, or `undefined` if only a later release knows it. */
-export const kindOfProblem = ({ id }: HealthProblem): ProblemDraft['kind'] | undefined =>
+export const kindOfProblem = ({ id }: Pick<HealthProblem, 'id'>): ProblemDraft['kind'] | undefined =>
   PROBLEM_KINDS.find((kind) => id.startsWith(`${kind}-`));
 
 const kindRank = ({ id }: HealthProblem): number => PROBLEM_KINDS.findIndex((kind) => id.startsWith(kind));

@@ -1,5 +1,8 @@
 /** `acknowledgments`: an acknowledged problem stays in the verdict, but does not affect the health of the cluster. */
+import { kindOfProblem } from '@nyx/contract/problems';
 import { Type } from 'typebox';
+import { authorize } from '../access/route-table.ts';
+import { principalOf } from '../server/access.ts';
 import { ChangeQuery, COMMAND_RESPONSES, executeCommand } from '../server/command-route.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
@@ -17,11 +20,13 @@ export const acknowledgmentRoutes: RoutePlugin = async (app, { service }) => {
       schema: {
         operationId: 'acknowledgeProblem',
         summary: 'Acknowledge a warning',
-        description: '`reason` is required. The acknowledgment ends when the cause of the problem changes or ends.',
+        description:
+          '`reason` is required. The acknowledgment ends when the cause of the problem changes or ends. An id that starts with `security-` needs an administrator.',
         ...SHARED,
       },
     },
     async ({ params: { id }, query }, reply) => {
+      if (kindOfProblem({ id }) === 'security') authorize(principalOf(reply.request), 'administrator');
       const summary = service.status().verdict.problems.find((problem) => problem.id === id)?.summary ?? '';
       return executeCommand(service, { type: 'acknowledge', id, summary }, query, reply);
     },

@@ -1,5 +1,6 @@
 /** Displays the manager's verdict, its problems and the services. Nothing here judges the health of the cluster. */
 import type { HealthProblem, HealthSeverity, HealthState, ServiceStatus, StatusView } from '@nyx/contract';
+import { kindOfProblem } from '@nyx/contract/problems';
 import { printable } from '@nyx/foundation';
 import type { Styles } from '../terminal.ts';
 import { FAIL_COUNT_INFINITY } from './resource-lines.ts';
@@ -67,13 +68,14 @@ export function healthProblemLines(problem: HealthProblem, now: string, options:
     const text = `Acknowledged by ${by} at ${momentNear(at, now)}: ${reason} (${id})`;
     return [...head, ...paragraph('    ', text).map(styles.dim)];
   }
+  const role = kindOfProblem(problem) === 'security' ? ' as an administrator' : '';
   return [
     ...head,
     ...(cause === null ? [] : paragraph('    ', cause)),
     ...countdownLines(problem, now, columns),
     ...(nextStep === null ? [] : stepLines(printable(nextStep.text), columns)),
     ...(details && showsDetails ? paragraph('    ', details) : []),
-    ...(problem.acknowledgeable ? [styles.dim(`    To acknowledge it: nyxctl ack ${id} --reason TEXT`)] : []),
+    ...(problem.acknowledgeable ? [styles.dim(`    To acknowledge it${role}: nyxctl ack ${id} --reason TEXT`)] : []),
   ];
 }
 

@@ -38,6 +38,7 @@ export interface Act {
   readonly planned: PlannedCommand | null;
   /** The form to offer if the manager objects that a service would stop. */
   readonly forced?: Act | null;
+  readonly needsAdministrator?: boolean;
   readonly method: 'POST' | 'DELETE';
   readonly path: string;
   readonly body: unknown;
@@ -46,8 +47,8 @@ export interface Act {
 }
 
 /** True if the API accepts the action from a user with this role. */
-export const isPermitted = ({ name }: Act, role: UserRole | undefined): boolean =>
-  role === 'administrator' || (role === 'operator' && !['fence', 'power-on', 'confirm-off'].includes(name));
+export const isPermitted = ({ needsAdministrator }: Act, role: UserRole | undefined): boolean =>
+  role === 'administrator' || (role === 'operator' && !needsAdministrator);
 
 /** Appends the reason, if there is one, to a `nyxctl` command line. */
 export const withReason = (command: string, reason: string): string =>
@@ -57,7 +58,7 @@ const at = (collection: 'nodes' | 'resources', name: string, verb: string): stri
   `${collection}/${encodeURIComponent(name)}/${verb}`;
 
 type Rest = Pick<Act, 'planned' | 'path' | 'body' | 'command'> &
-  Partial<Pick<Act, 'to' | 'method' | 'group' | 'forced'>>;
+  Partial<Pick<Act, 'to' | 'method' | 'group' | 'forced' | 'needsAdministrator'>>;
 const act = (name: Act['name'], weight: Weight, target: string, rest: Rest): Act => ({
   name,
   weight,
@@ -136,6 +137,7 @@ export const ACTS = {
     }),
   fence: (node: string): Act =>
     act('fence', 'grave', node, {
+      needsAdministrator: true,
       planned: { type: 'fence', node, confirm: node },
       path: at('nodes', node, 'fence'),
       body: { confirm: node },
@@ -143,6 +145,7 @@ export const ACTS = {
     }),
   powerOn: (node: string): Act =>
     act('power-on', 'light', node, {
+      needsAdministrator: true,
       planned: { type: 'power-on', node },
       path: at('nodes', node, 'power-on'),
       body: undefined,
@@ -150,6 +153,7 @@ export const ACTS = {
     }),
   confirmOff: (...nodes: string[]): Act =>
     act('confirm-off', 'grave', nodes.join(), {
+      needsAdministrator: true,
       planned: { type: 'recover', confirm: nodes },
       path: 'recovery',
       body: { confirm: nodes },
@@ -157,6 +161,7 @@ export const ACTS = {
     }),
   acknowledge: ({ id, summary }: HealthProblem): Act =>
     act('acknowledge', 'light', summary, {
+      needsAdministrator: id.startsWith('security-'),
       planned: null,
       path: `acknowledgments/${encodeURIComponent(id)}`,
       body: undefined,

@@ -367,7 +367,7 @@ export const CLUSTER_ERRORS = {
     meaning:
       'A node accepted commands with a token, invitation or user that a separated node had removed. Their effects may remain.',
     remedy:
-      'Review the requests with nyxctl audit, and undo any unwanted change, such as a new user. Then end this warning with: nyxctl ack PROBLEM --reason TEXT',
+      'As an administrator, review the requests with nyxctl audit, and undo any unwanted change, such as a new user. Then end this warning with: nyxctl ack PROBLEM --reason TEXT',
   },
   NYX_CLUSTER_DISK_FULL: {
     meaning:

@@ -288,6 +288,7 @@ it.each([
   restartAll();
   const problem = revokedUseOn(scene, 'node-1');
   expect(problem?.summary).toMatch(/: ada and extra created or changed the user extra and the user further\.$/);
+  expect(problem?.id).toMatch(/^security-/);
   expect(revokedUseOn(scene, 'node-2')).toEqual(problem);
   scene.lose('node-2');
   scene.ask('node-1', { type: 'acknowledge', id: problem?.id ?? '', summary: '' }, 'reviewed');

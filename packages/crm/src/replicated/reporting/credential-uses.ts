@@ -115,9 +115,9 @@ export function forgetCheckedUses(state: ClusterState): void {
 export const revokedUseIdentity = (state: ClusterState): readonly string[] =>
   reportingOf(state).credentialUses.revoked.flatMap(({ clock }) => Object.keys(clock));
 
-/** Ends the problem if `id` names it. Its cause is in the past, so only an operator can say that it has been repaired. */
+/** Ends the problem if `id` names it. Its cause is in the past, so only an administrator can say that it has been repaired. */
 export function endRevokedUses(state: ClusterState, id: string): void {
   const reporting = reportingOf(state);
-  if (id === problemIdOf({ kind: 'warning', identity: revokedUseIdentity(state) }))
+  if (id === problemIdOf({ kind: 'security', identity: revokedUseIdentity(state) }))
     reporting.credentialUses = { ...reporting.credentialUses, revoked: [] };
 }

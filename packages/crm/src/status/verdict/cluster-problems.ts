@@ -26,6 +26,11 @@ const WARNING_PROBLEMS: Readonly<Record<string, Partial<ProblemDraft>>> = {
   NYX_CLUSTER_WITNESS_UNUSABLE: { kind: 'witness' },
   NYX_CLUSTER_WITNESS_DISARMED: { kind: 'witness' },
   NYX_CLUSTER_WATCHDOG_NOT_ARMED: { kind: 'witness' },
+  NYX_CLUSTER_REVOKED_CREDENTIAL_USED: { kind: 'security' },
+  NYX_CLUSTER_KEY_ROTATION_DUE: { kind: 'security' },
+  NYX_API_AUDIT_NOT_STORED: { kind: 'security' },
+  NYX_API_CERTIFICATE_INVALID: { kind: 'security' },
+  NYX_API_CERTIFICATE_EXPIRING: { kind: 'security' },
 } satisfies Partial<Record<NyxErrorCode, Partial<ProblemDraft>>>;
 
 export function clusterProblems(facts: HealthFacts): readonly ProblemDraft[] {

@@ -1,0 +1,11 @@
+import { completeProblem } from '@nyx/contract/problems';
+import { expect, it } from 'vitest';
+import { ACTS, isPermitted } from '../src/model/acts.ts';
+
+it.each([
+  ['link', ['operator', 'administrator']],
+  ['security', ['administrator']],
+] as const)('offers to acknowledge a %s problem to %j', (kind, roles) => {
+  const act = ACTS.acknowledge(completeProblem({ kind, identity: [], summary: '', nextStep: null }, new Set()));
+  expect((['viewer', 'operator', 'administrator'] as const).filter((role) => isPermitted(act, role))).toEqual(roles);
+});
