@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest';
 import { nodesConfiguration } from '../../tools/lab/cluster-files.ts';
 import type { ClusterSession } from '../../tools/lab/cluster-session.ts';
 import { waitFor } from '../../tools/lab/deadline.ts';
-import { CLIENT_NAME, SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
 import { DEADLINE_MS, otherThan, useCluster } from './bed.ts';
 import { canRunSoftware } from './permission.ts';
 import { applyResources, recipe, runOn } from './recipes.ts';
@@ -28,18 +27,10 @@ const untilOnAll = (session: ClusterSession, id: string): Promise<StatusView> =>
     return status.settled && length === session.nodes.length;
   });
 
-/** Reads a node attribute that an agent has set. */
-const attribute = (session: ClusterSession, node: string, name: string): Promise<string> =>
-  runOn(session, node, `/run/nyx/programs/attrd_updater -n ${name} -Q | sed 's/.*value="\\(.*\\)"/\\1/'`);
-
 describe.skipIf(!canRunSoftware)('clones with unmodified agents on three nodes', () => {
   const configuration = nodesConfiguration({ nodes: 3, fencingTakesSeconds: 0 });
   const cluster = useCluster({ nodes: 3, configuration }, (session) =>
     session.untilStatus('all nodes online', DEADLINE_MS, ({ nodes }) => nodes.every(({ state }) => state === 'online')),
-  );
-  // The lab's nodes have no systemd.
-  const [withPing = '', withInterface = ''] = recipe('apache').documents.map((each) =>
-    each.replace('systemd:apache2', 'ocf:heartbeat:apache'),
   );
 
   it('a call that Nyx refuses is in the log and in the failure, although the agent discards the message', async () => {
@@ -57,59 +48,6 @@ describe.skipIf(!canRunSoftware)('clones with unmodified agents on three nodes',
     );
     expect(await runOn(session, node, 'nyxctl status')).toContain('--fail');
     expect(await runOn(session, node, 'nyxctl logs caller')).toContain(`of caller: ${refusal}`);
-  });
-
-  it('Apache runs on every node, and its address leaves a node that cannot reach the clients', async () => {
-    const session = cluster();
-    for (const node of session.nodes)
-      await runOn(session, node, `mkdir -p /var/www/html; echo ${node} >/var/www/html/index.html`);
-    await applyResources(session, withPing);
-    const first = await untilAddressed(session);
-    await untilOnAll(session, 'web');
-    const page = (address: string): Promise<string> => runOn(session, CLIENT_NAME, `curl -sS -m 5 http://${address}/`);
-    expect(await page(SERVICE_ADDRESS)).toBe(first);
-    expect(await Promise.all([121, 122, 123].map((host) => page(`192.168.2.${host}`)))).toEqual(session.nodes);
-
-    await session.lab.request({
-      command: 'fault',
-      node: first,
-      peer: null,
-      networks: ['service'],
-      percent: 100,
-      oneWay: false,
-    });
-    const second = await untilAddressed(session, first);
-    // Nyx may detect the network failure itself and move the address before the ping agent updates the attribute.
-    await waitFor('the attribute of each node', DEADLINE_MS, async () => {
-      const values = [await attribute(session, first, 'pingd'), await attribute(session, second, 'pingd')];
-      return values.join() === '0,1';
-    });
-    expect(await page(SERVICE_ADDRESS)).toBe(second);
-    await session.lab.heal();
-    await waitFor(
-      'a ping reply to the reconnected node',
-      DEADLINE_MS,
-      async () => (await attribute(session, first, 'pingd')) === '1',
-    );
-    expect(await untilAddressed(session)).toBe(second);
-  });
-
-  it('an address leaves the node whose interface is down', async () => {
-    const session = cluster();
-    await applyResources(session, withInterface);
-    await untilOnAll(session, 'network');
-    const first = await untilAddressed(session);
-    await runOn(session, first, 'ip link set enp2s0 down');
-    const second = await untilAddressed(session, first);
-    const name = 'ethmonitor-enp2s0';
-    // Wait for the ethmonitor node attribute. The kernel reports the lost link at once, but the agent updates the
-    // attribute only at its next monitor.
-    await waitFor('the attribute of each node', DEADLINE_MS, async () => {
-      const values = [await attribute(session, first, name), await attribute(session, second, name)];
-      return values.join() === '0,1';
-    });
-    await runOn(session, first, 'ip link set enp2s0 up');
-    await waitFor('a link', DEADLINE_MS, async () => (await attribute(session, first, name)) === '1');
   });
 
   it("clone instances get pre and post notifications with all of Pacemaker's environment variables", async () => {
@@ -150,6 +88,8 @@ describe.skipIf(!canRunSoftware)('clones with unmodified agents on three nodes',
   it('a warm standby keeps its nginx process through a move and a power cut', async () => {
     const session = cluster();
     const { lab, watch, nodes } = session;
+    for (const node of nodes)
+      await runOn(session, node, `mkdir -p /var/www/html; echo ${node} >/var/www/html/index.html`);
     await applyResources(session, recipe('warm-standby').documents[0] ?? '');
     await untilOnAll(session, 'server');
     const first = await untilAddressed(session);

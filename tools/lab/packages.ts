@@ -69,6 +69,7 @@ const SOFTWARE: readonly Need[] = [
   },
   { package: 'resource-agents-paf', programs: [`${AGENTS}/pgsqlms`] },
   { package: 'apache2', programs: ['apache2'] },
+  { package: 'logrotate', programs: ['logrotate'] },
   { package: 'pacemaker-resource-agents', programs: ['/usr/lib/ocf/resource.d/pacemaker/ping'] },
   { package: 'bc', programs: ['bc'] },
   // For tests that migrate a running Pacemaker cluster to Nyx.

@@ -71,7 +71,7 @@ export async function checkWrites(
   );
 }
 
-async function untilStatus<H extends Host>(
+export async function untilStatus<H extends Host>(
   cluster: Cluster<H>,
   host: H,
   what: string,
@@ -92,13 +92,18 @@ const isRedundant = ({ nodes, takeoverGaps, replicas }: StatusView): boolean =>
 const runsOn = (host: Host, { resources }: StatusView): boolean =>
   resources.every(({ instances, state, node }) => instances !== null || (state === 'started' && node === host.name));
 
-async function eventsOn<H extends Host>(cluster: Cluster<H>, host: H, after = 0): Promise<readonly JournalEntry[]> {
+export async function eventsOn<H extends Host>(
+  cluster: Cluster<H>,
+  host: H,
+  after = 0,
+): Promise<readonly JournalEntry[]> {
   const ask = () => cluster.get<{ events: JournalEntry[] }>(host, `events?format=json&after=${after}`);
   return (await waitFor('the event log', cluster.deadlineMs, ask, undefined, POLL_MS)).events;
 }
 
-async function addResources(host: Host, page: Recipe): Promise<void> {
-  const [current, added] = [await host.must('nyxctl config show'), page.documents.join('')].map((text) => parse(text));
+/** Applies the configuration `base` with the resources and constraints of `document` added. */
+export async function addResources(host: Host, base: string, document: string): Promise<void> {
+  const [current, added] = [base, document].map((text) => parse(text));
   const resources = { ...current.resources, ...added.resources };
   const constraints = [...(current.constraints ?? []), ...added.constraints];
   await host.must(writeCommand('/run/next.yaml', stringify({ ...current, resources, constraints })));
@@ -148,7 +153,7 @@ export async function testService<H extends Host>(cluster: Cluster<H>, page: Rec
   }
 
   await service.setUp(page, first, second);
-  await addResources(first, page);
+  await addResources(first, await first.must('nyxctl config show'), page.documents.join(''));
   await service.startClient?.(page);
   await check('the setup', first);
   await first.must(`${commandLinesIn(page.text).join(' && ')} ${LONG_TIMEOUT}`);
