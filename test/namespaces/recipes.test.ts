@@ -15,7 +15,7 @@ import type { ClusterSession } from '../../tools/lab/cluster-session.ts';
 import { commandLinesIn } from '../documentation/command-lines.ts';
 import { Share } from '../documentation/shares.ts';
 import { DEADLINE_MS, useCluster, useHosts } from './bed.ts';
-import { type Database, DatabasePair } from './databases/database.ts';
+import { type Database, DatabasePair, PASSWORD } from './databases/database.ts';
 import { FURTHER_FAULTS, SINGLE_FAULTS } from './databases/faults.ts';
 import { mariadb } from './databases/mariadb.ts';
 import { postgresql } from './databases/postgresql.ts';
@@ -73,6 +73,7 @@ describe.skipIf(!canRunSoftware).each(DATABASES.filter(isSelected))('the recipe 
     const pages = new Share('recipes');
     skipOtherRecipes(pages, database);
     const pair = new DatabasePair(session, database, pages);
+    await pair.runBlock('nyx-primary', 'secret set', { nyxctl: `echo ${PASSWORD} | nyxctl` });
     await database.setUp(pair);
     await applyResources(session, pair.recipe.documents.join('\n'));
     await pair.untilRedundant();

@@ -12,10 +12,8 @@ const ELSEWHERE = [
   ['The absent host may have newer DRBD data', DRBD_GUIDE, 'last-survivor-lost'],
   ['Split brain', DRBD_GUIDE, 'split-brain'],
   ['The remaining host cannot win', 'test/namespaces/witness.test.ts', 'recover overrides the record'],
+  ['A MariaDB replica', 'test/namespaces/databases/mariadb.ts', 'A MariaDB replica fails with error 1236'],
 ] as const;
-
-/** No test causes this error. Its section only refers to a procedure that `test/namespaces/databases/mariadb.ts` follows. */
-const ONLY_REFERS = 'A MariaDB replica fails with error 1236';
 
 test.each(ELSEWHERE)('the test of "%s" is in %s', (_title, path, name) => {
   expect(pageAt(path)).toContain(`'${name}`);
@@ -24,8 +22,6 @@ test.each(ELSEWHERE)('the test of "%s" is in %s', (_title, path, name) => {
 test('every section and row of Troubleshooting, and every case that needs an operator, has a test', () => {
   const titles = [...SITUATIONS.flatMap(({ follows }) => follows), ...ELSEWHERE.map(([title]) => title)];
   const tested = titles.map(procedureOf);
-  const untested = PROCEDURES.filter((each) => !tested.includes(each) && each.title !== ONLY_REFERS).map(
-    ({ title }) => title,
-  );
+  const untested = PROCEDURES.filter((each) => !tested.includes(each)).map(({ title }) => title);
   expect(untested, 'add a situation in test/namespaces/troubleshooting').toEqual([]);
 });

@@ -194,7 +194,7 @@ test.each([
   ['a missing init script', 'lsb:nothing', 'not-installed', 5, /no init script/],
   ['a fence agent', 'fence_ipmilan', 'error', 1, /fence agent/],
   ['an invalid name', 'ocf:../../bin/sh', 'error', 1, /is not a valid agent name/],
-  ['an unknown built-in agent', 'ocf:nyx:Slack', 'not-installed', 5, /ocf:nyx:Mattermost/],
+  ['not among those of Nyx', 'ocf:nyx:Slack', 'not-installed', 5, /Nyx has no agent Slack/],
 ])('returns an error result with a reason if the agent is %s', async (_, agent, status, exitCode, reason) => {
   const { executor } = bed.agents();
   const result = await executor.execute({ ...bed.request('x', 'start'), agent });

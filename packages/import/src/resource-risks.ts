@@ -37,14 +37,14 @@ const RECIPE_WARNINGS: readonly RecipeWarning[] = [
     applies: (parameter, { clone }) =>
       Boolean(clone?.promotion) && (parameter('binary') === '' || parameter('client_binary') === ''),
     danger: 'the agent alone can lose commits in a failover',
-    fix: 'Install the scripts for binary and client_binary',
+    fix: 'Use the agent ocf:nyx:mariadb',
   },
   {
     recipe: 'postgresql',
     type: 'pgsqlms',
     applies: () => true,
     danger: 'PAF cannot stop a crashed former primary, so its host can be fenced after each boot',
-    fix: 'Use the agent ocf:local:pgsqlms',
+    fix: 'Use the agent ocf:nyx:pgsqlms',
   },
   {
     recipe: 'docker',

@@ -19,7 +19,7 @@ export interface Database {
   readonly kill: string;
   /** A shell script that makes a replica receive writes without applying them, for about 15 s. It returns at once. */
   readonly delayReplica?: string;
-  /** Runs the recipe's setup on nodes with fresh packages, and creates the table for `write`. Adds no resources. */
+  /** Runs the recipe's setup on nodes with fresh packages and its secret, and creates the table for `write`. Adds no resources. */
   setUp(pair: DatabasePair): Promise<void>;
   /** True once `replica` is current, so that the recipe promises a failover without loss. */
   isReplicating(pair: DatabasePair, roles: Roles): Promise<boolean>;
@@ -31,6 +31,8 @@ export interface Database {
   resumeAlone?(pair: DatabasePair, primary: string): Promise<void>;
   /** Runs the commands, if the recipe has any, that promote a stale replica whose primary will not return. */
   promoteStale?(pair: DatabasePair, replica: string): Promise<void>;
+  /** Breaks replication so that only `rebuild` repairs it, and waits until the status shows that. */
+  breakReplica?(pair: DatabasePair, roles: Roles): Promise<void>;
   /** Runs the recipe's commands that give `replica` a new copy of the data, if only this tests them. */
   rebuild?(pair: DatabasePair, roles: Roles): Promise<void>;
 }
@@ -43,6 +45,9 @@ export interface Roles {
 
 /** A recovery runs a dozen shell agents in a row, and each takes seconds on a busy machine. */
 export const RECOVERY_DEADLINE_MS = 3 * DEADLINE_MS;
+
+/** The password that the test enters where a recipe asks for one. */
+export const PASSWORD = 'r7Lc2xWp';
 
 /** A check of replication starts several processes, which would slow the database down if it ran more often. */
 const LOOK_EVERY_MS = 500;

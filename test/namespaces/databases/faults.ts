@@ -159,6 +159,10 @@ const abandonedPrimary: Fault = async (trial, roles) => {
 
 const rebuiltReplica: Fault = async ({ database, pair, check }, roles) => {
   if (!database.rebuild) return;
+  if (database.breakReplica) {
+    await database.breakReplica(pair, roles);
+    await check('broken replication');
+  }
   await database.rebuild(pair, roles);
   expect(await pair.untilRedundant()).toEqual(roles);
   await check('new copy for the replica');

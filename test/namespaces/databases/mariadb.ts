@@ -1,7 +1,11 @@
 /** Connects the MariaDB recipe to the test of the recipes. */
+
+import { expect } from 'vitest';
+import { waitFor } from '../../../tools/lab/deadline.ts';
 import { SERVICE_ADDRESS } from '../../../tools/lab/topology.ts';
+import { procedureOf } from '../../documentation/procedures.ts';
 import { runOn } from '../recipes.ts';
-import type { Database } from './database.ts';
+import { type Database, type DatabasePair, RECOVERY_DEADLINE_MS } from './database.ts';
 
 const CLIENT = `mariadb -h ${SERVICE_ADDRESS} -u application -papplication --skip-reconnect --unbuffered -N application`;
 
@@ -11,6 +15,20 @@ const FRESH_PACKAGE = 'rm -rf /var/lib/mysql; mariadb-install-db --user=mysql --
 const APPLICATION = `CREATE DATABASE application;
 CREATE TABLE application.written (n int PRIMARY KEY);
 GRANT ALL ON application.* TO application IDENTIFIED BY 'application';`;
+
+/** Runs `script` on `node`, and waits for a new error 1236 in the event log and for that error in the status. */
+async function causeError1236(pair: DatabasePair, node: string, script: string): Promise<void> {
+  const before = (await pair.session.status())?.lastEvent ?? 0;
+  await pair.ask(node, script);
+  await waitFor('error 1236 in the event log', RECOVERY_DEADLINE_MS, async () =>
+    (await pair.session.eventsAfter(before)).some(
+      ({ kind, message }) => kind === 'failure' && message.includes('(1236)'),
+    ),
+  );
+  await waitFor('error 1236 in the status', RECOVERY_DEADLINE_MS, async () =>
+    (await pair.ask(node, 'nyxctl status')).includes('(1236)'),
+  );
+}
 
 export const mariadb: Database = {
   id: 'mariadb',
@@ -23,7 +41,6 @@ export const mariadb: Database = {
     const [first = '', second = ''] = pair.session.nodes;
     await runOn(pair.session, first, FRESH_PACKAGE);
     for (const node of pair.session.nodes) await pair.runBlock(node, '90-cluster.cnf');
-    await pair.runBlock(first, 'secret set', { nyxctl: 'echo r7Lc2xWp | nyxctl' });
     await pair.runBlock(first, 'CREATE USER');
     await runOn(pair.session, first, `mariadb -e "${APPLICATION}"`);
     await pair.runBlock(second, 'mariadb-dump', { PRIMARY: first });
@@ -46,6 +63,14 @@ export const mariadb: Database = {
   async resumeAlone(pair, primary) {
     await pair.untilRunning(primary);
     await pair.runBlock(primary, 'crm_attribute');
+  },
+
+  async breakReplica(pair, { replica }) {
+    // Root may write to a read-only server, so the replica gets a commit that the primary lacks.
+    await causeError1236(pair, replica, "mariadb -e 'STOP SLAVE; CREATE DATABASE stray; START SLAVE'");
+    // Troubleshooting says that this command does not help, and refers to the recipe for the rest.
+    expect(procedureOf('A MariaDB replica fails with error 1236').commands).toEqual(['nyxctl cleanup']);
+    await causeError1236(pair, replica, 'nyxctl cleanup');
   },
 
   async rebuild(pair, { primary, replica }) {

@@ -15,10 +15,8 @@ CREATE DATABASE application OWNER application;
 SET ROLE application;
 CREATE TABLE written (n int PRIMARY KEY);`;
 
-/** Gives a lab node what a host has: its own directory of agents, the socket directory, and the package's database. */
-const INSTALLED = withLocalPostgres(`cp -a /usr/lib/ocf/resource.d /srv/agents
-cat >/srv/at-boot <<END
-mount -n --bind /srv/agents /usr/lib/ocf/resource.d
+/** Gives a lab node what a host has: the socket directory and the package's database. */
+const INSTALLED = withLocalPostgres(`cat >/srv/at-boot <<END
 install -d -o postgres -g postgres /run/postgresql
 END
 sh -e /srv/at-boot
@@ -41,10 +39,7 @@ export const postgresql: Database = {
     const [first = '', second = ''] = session.nodes;
     await Promise.all(session.nodes.map((node) => runOn(session, node, INSTALLED)));
     await runOn(session, first, withLocalPostgres('pg_ctlcluster 15 main start'));
-    for (const node of session.nodes) {
-      await pair.runBlock(node, 'pg_hba.conf');
-      await pair.runBlock(node, 'adjust_replication');
-    }
+    for (const node of session.nodes) await pair.runBlock(node, 'pg_hba.conf');
     await pair.runBlock(first, 'CREATE ROLE');
     await runOn(session, first, `runuser -u postgres -- psql -v ON_ERROR_STOP=1 <<'END'\n${APPLICATION}\nEND`);
     await pair.runBlock(second, 'PRIMARY', { PRIMARY: first });

@@ -1,9 +1,7 @@
 /** Connects the Redis recipe to the test of the recipes. */
 import { SERVICE_ADDRESS } from '../../../tools/lab/topology.ts';
-import { recipe } from '../recipes.ts';
-import type { Database } from './database.ts';
+import { type Database, PASSWORD } from './database.ts';
 
-const [, PASSWORD = ''] = /^requirepass (\S+)/m.exec(recipe('redis').text) ?? [];
 const CLIENT = `REDISCLI_AUTH=${PASSWORD} redis-cli`;
 
 /**

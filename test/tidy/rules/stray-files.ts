@@ -34,7 +34,7 @@ const PLACES: readonly RegExp[] = [
   /^packages\/[^/]+\/(tools|bench|examples)\/.+\.(ts|c)$/,
   /^packages\/[^/]+\/test\/.+$/,
   // Scripts that are installed without a build step, in a language that every host can run.
-  /^packages\/(agents|cli|daemon)\/programs\/[a-z-]+$/,
+  /^packages\/(agents|cli|daemon)\/programs\/(ocf\/)?[a-z-]+$/,
   // Mutation tests: deliberate bugs that the tests must detect.
   /^packages\/[^/]+\/mutants\/[^/]+\.yaml$/,
   /^(test|tools)\/.+$/,

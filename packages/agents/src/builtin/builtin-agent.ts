@@ -1,6 +1,6 @@
 /**
  * The interface of built-in resource agents, which run inside the manager process and use OCF actions and exit codes.
- * Agents of the provider `nyx` (`ocf:nyx:Mattermost`) exist only in Nyx. The others reimplement a standard OCF script
+ * `ocf:nyx:Mattermost` exists only in Nyx. The others reimplement a standard OCF script
  * and spawn fewer processes.
  */
 import type { AgentMetadata } from '../core/agent-metadata.ts';
@@ -82,9 +82,6 @@ export interface BuiltinAgent {
 export interface DescribedAgent extends BuiltinAgent {
   readonly metadata: AgentMetadata;
 }
-
-/** The OCF provider name of agents that exist only in Nyx. */
-export const BUILTIN_PROVIDER = 'nyx';
 
 export const ocfAnswer = (exitCode: number, exitReason = ''): BuiltinAnswer => ({ exitCode, exitReason });
 

@@ -4,8 +4,8 @@ import { ipaddr2Agent } from './ipaddr2-agent.ts';
 import { mattermostAgent } from './mattermost-agent.ts';
 import { nginxAgent } from './nginx-agent.ts';
 
-/** The agents that exist only in Nyx, keyed by agent type. */
-export const BUILTIN_AGENTS: ReadonlyMap<string, DescribedAgent> = new Map([['Mattermost', mattermostAgent]]);
+/** The built-in agents that have no script, keyed by full agent name. */
+export const BUILTIN_AGENTS: ReadonlyMap<string, DescribedAgent> = new Map([['ocf:nyx:Mattermost', mattermostAgent]]);
 
 /**
  * Built-in versions of standard OCF agents, keyed by full agent name. `core/implementation.ts` chooses between the

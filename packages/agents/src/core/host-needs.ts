@@ -57,6 +57,8 @@ const RESOURCE_AGENTS: Readonly<Record<string, HostNeeds>> = {
   'heartbeat:VirtualDomain': needs(['libvirt-guests'], ['virsh', 'libvirt-clients']),
   'heartbeat:vsftpd': needs(['vsftpd'], ['vsftpd', 'vsftpd']),
   'linbit:drbd': needs(['drbd'], ['drbdadm', 'drbd-utils']),
+  'nyx:mariadb': needs(['mariadb'], ['mariadbd', 'mariadb-server'], ['bc', 'bc']),
+  'nyx:pgsqlms': needs(['postgresql']),
 };
 
 const FENCE_AGENTS: readonly (readonly [agents: RegExp, needs: HostNeeds])[] = [

@@ -3,12 +3,14 @@ import { constants } from 'node:fs';
 import { access, readdir, readFile, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { t } from '@nyx/foundation';
+import { NYX_OCF_SCRIPTS } from '../program-paths.ts';
 import { agentBaseEnvironment } from './agent-environment.ts';
 
 /** The directory of LSB init scripts. */
 export const INIT_SCRIPTS = '/etc/init.d';
 /** The standard location of OCF agents on all distributions. */
 export const DEFAULT_OCF_ROOT = '/usr/lib/ocf';
+const NYX_PROVIDER = 'nyx';
 /** Locally installed fence agents take precedence over the distribution's. */
 const DEFAULT_FENCE_DIRECTORIES = ['/usr/local/sbin', '/usr/sbin'];
 const FENCE_PATH_VARIABLE = 'NYX_FENCE_AGENT_PATH';
@@ -46,6 +48,10 @@ async function firstExecutable(candidates: readonly AgentFile[], missing: string
   return { missing: reason };
 }
 
+/** Nyx's own scripts are installed with its programs. They use the OCF root to find the agents that they run. */
+const providerDirectory = (ocfRoot: string, provider: string): string =>
+  provider === NYX_PROVIDER ? NYX_OCF_SCRIPTS : join(ocfRoot, 'resource.d', provider);
+
 /** Returns the first executable for the OCF agent under `ocfRoots`, or the reason why none was found. */
 export const findOcfAgent = (
   ocfRoots: readonly string[],
@@ -53,8 +59,10 @@ export const findOcfAgent = (
   type: string,
 ): Promise<AgentFileOrMissing> =>
   firstExecutable(
-    ocfRoots.map((ocfRoot) => ({ path: join(ocfRoot, 'resource.d', provider, type), ocfRoot })),
-    t`the provider ${provider} has no agent ${type} under ${ocfRoots.join(', ')}`,
+    ocfRoots.map((ocfRoot) => ({ path: join(providerDirectory(ocfRoot, provider), type), ocfRoot })),
+    provider === NYX_PROVIDER
+      ? t`Nyx has no agent ${type}`
+      : t`the provider ${provider} has no agent ${type} under ${ocfRoots.join(', ')}`,
   );
 
 /** Returns the first executable for the fence agent on `searchPath`, or the reason why none was found. */
@@ -121,14 +129,14 @@ async function isExecutableFile(path: string): Promise<boolean> {
   return !('missing' in (await firstExecutable([{ path, ocfRoot: null }], '')));
 }
 
-/** Returns all OCF agents under `ocfRoots`, as `ocf:PROVIDER:TYPE`. */
+/** Returns Nyx's OCF scripts and those under `ocfRoots`, as `ocf:PROVIDER:TYPE`. */
 export async function listOcfAgents(ocfRoots: readonly string[]): Promise<string[]> {
   const found = new Set<string>();
   for (const ocfRoot of ocfRoots) {
-    const providers = join(ocfRoot, 'resource.d');
-    for (const provider of await namesIn(providers)) {
-      for (const type of await namesIn(join(providers, provider))) {
-        if (await isExecutableFile(join(providers, provider, type))) found.add(`ocf:${provider}:${type}`);
+    for (const provider of [NYX_PROVIDER, ...(await namesIn(join(ocfRoot, 'resource.d')))]) {
+      const directory = providerDirectory(ocfRoot, provider);
+      for (const type of await namesIn(directory)) {
+        if (await isExecutableFile(join(directory, type))) found.add(`ocf:${provider}:${type}`);
       }
     }
   }

@@ -1,13 +1,7 @@
 /** Runs built-in agents with the same timeouts and result format as external agents. */
 
-import { errorMessage, t } from '@nyx/foundation';
-import {
-  BUILTIN_PROVIDER,
-  type BuiltinAgent,
-  type BuiltinAnswer,
-  type BuiltinCall,
-  UnusualHostState,
-} from '../builtin/builtin-agent.ts';
+import { assert, errorMessage } from '@nyx/foundation';
+import { type BuiltinAgent, type BuiltinAnswer, type BuiltinCall, UnusualHostState } from '../builtin/builtin-agent.ts';
 import { BUILTIN_AGENTS, BUILTIN_REPLACEMENTS } from '../builtin/builtin-agents.ts';
 import type { OperationRequest } from '../contract.ts';
 import { ocfInstanceName } from '../core/ocf-environment.ts';
@@ -24,11 +18,6 @@ import { type BackgroundPrograms, RecordedPrograms } from './recorded-programs.t
 
 type Ending = Pick<RunOutcome, 'status' | 'exitCode' | 'exitReason' | 'handedOver'>;
 
-const agentNamed = (name: string): BuiltinAgent | undefined => {
-  const prefix = `ocf:${BUILTIN_PROVIDER}:`;
-  return name.startsWith(prefix) ? BUILTIN_AGENTS.get(name.slice(prefix.length)) : BUILTIN_REPLACEMENTS.get(name);
-};
-
 /** Returns the class of the built-in agents, which keep their own state in `stateDirectory`. */
 export function builtinClass(
   stateDirectory: string,
@@ -39,13 +28,8 @@ export function builtinClass(
   const background: BackgroundPrograms = new Set();
   const run = (request: OperationRequest): OperationRun => {
     const startedMs = clock.nowMs();
-    const agent = agentNamed(request.agent);
-    if (!agent) {
-      const known = [...BUILTIN_AGENTS.keys()].map((name) => `ocf:${BUILTIN_PROVIDER}:${name}`).join(', ');
-      const reason = t`there is no built-in agent ${request.agent}; available: ${known}`;
-      const outcome = withoutRun('not-installed', reason);
-      return { outcome: Promise.resolve(outcome), cancel() {} };
-    }
+    const agent = BUILTIN_AGENTS.get(request.agent) ?? BUILTIN_REPLACEMENTS.get(request.agent);
+    assert(agent !== undefined, 'only built-in agents are given to this class');
     const programs = new RecordedPrograms(request, parts, background);
     const abort = new AbortController();
     let stopped: 'cancelled' | 'timed-out' | null = null;

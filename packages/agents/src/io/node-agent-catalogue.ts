@@ -1,6 +1,5 @@
 /** Lists the agents on this host, reads their metadata, and validates parameters against it. */
 import { NyxError, nearestWord, parseAgentName, t } from '@nyx/foundation';
-import { BUILTIN_PROVIDER } from '../builtin/builtin-agent.ts';
 import { BUILTIN_AGENTS, BUILTIN_REPLACEMENTS } from '../builtin/builtin-agents.ts';
 import type { AgentCatalogue, AgentHostState, HostUnit } from '../contract.ts';
 import type { AgentMetadata } from '../core/agent-metadata.ts';
@@ -38,9 +37,8 @@ export class NodeAgentCatalogue implements AgentCatalogue {
   }
 
   async listResourceAgents(): Promise<readonly string[]> {
-    const builtin = [...BUILTIN_AGENTS.keys()].map((type) => `ocf:${BUILTIN_PROVIDER}:${type}`);
     const [programs, services] = await Promise.all([listOcfAgents(this.#ocfRoots), this.#services.list()]);
-    return [...new Set([...programs, ...builtin, ...services])].sort();
+    return [...new Set([...programs, ...BUILTIN_AGENTS.keys(), ...services])].sort();
   }
 
   listFenceAgents(): Promise<readonly string[]> {
@@ -50,9 +48,8 @@ export class NodeAgentCatalogue implements AgentCatalogue {
   async metadata(agent: string): Promise<AgentMetadata | NyxError> {
     const name = parseAgentName(agent);
     if (name instanceof NyxError) return this.#withNearest(agent, name);
-    if (name.class === 'ocf' && name.provider === BUILTIN_PROVIDER) {
-      return BUILTIN_AGENTS.get(name.type)?.metadata ?? this.#unknown(agent, t`there is no built-in agent ${agent}`);
-    }
+    const builtin = BUILTIN_AGENTS.get(agent);
+    if (builtin) return builtin.metadata;
     if (name.class !== 'ocf' && name.class !== 'fence') {
       const metadata = await this.#services.metadata(agent);
       const isMissing = metadata instanceof NyxError && metadata.code === 'NYX_AGENT_NOT_INSTALLED';

@@ -1,0 +1,110 @@
+/**
+ * Tests what `ocf:nyx:pgsqlms` and `ocf:nyx:mariadb` refuse, and what they do with wrong settings.
+ * `test/namespaces/recipes.test.ts` runs them with the databases.
+ */
+import { spawn } from 'node:child_process';
+import { existsSync, writeFileSync } from 'node:fs';
+import { userInfo } from 'node:os';
+import { NyxError } from '@nyx/foundation';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import { OCF_EXIT } from '../src/core/ocf-exit-code.ts';
+import { DEFAULT_OCF_ROOT } from '../src/io/agent-files.ts';
+import { AgentBed, isAlive } from './agent-bed.ts';
+
+type Parameters = Readonly<Record<string, string>>;
+
+const REQUIRED = {
+  pgsqlms: ['bindir', 'pgdata', 'datadir'],
+  mariadb: ['primary_address', 'node_list', 'replication_user', 'replication_passwd'],
+};
+
+let bed: AgentBed;
+beforeEach(() => {
+  bed = new AgentBed();
+});
+afterEach(() => bed.close());
+
+const hasDebianAgent = (type: string): boolean => existsSync(`${DEFAULT_OCF_ROOT}/resource.d/heartbeat/${type}`);
+
+/** Returns a function that runs an action. The agent finds the cluster's programs in the bed's directory. */
+function agentWith(type: string, parameters: Parameters, ocfRoot = DEFAULT_OCF_ROOT) {
+  const environment = { HA_SBIN_DIR: bed.directory, HA_RSCTMP: bed.directory };
+  const { executor } = bed.agents({ ocfRoots: [ocfRoot], environment });
+  return (action: string) => executor.execute(bed.request(type, action, { agent: `ocf:nyx:${type}`, parameters }));
+}
+
+async function expectRefusal(run: ReturnType<typeof agentWith>, exitCode: number, reason: string): Promise<void> {
+  for (const action of ['validate-all', 'start', 'promote'])
+    expect(await run(action), action).toMatchObject({ exitCode, exitReason: expect.stringContaining(reason) });
+  expect(await run('monitor')).toMatchObject({ exitCode: OCF_EXIT.notRunning });
+  expect(await run('stop')).toMatchObject({ exitCode: OCF_EXIT.success });
+}
+
+/** Starts a process outside the resource's cgroup, and writes its PID file. */
+function startProcess(cwd: string): number {
+  const child = spawn('sleep', ['infinity'], { cwd });
+  onTestFinished(() => void child.kill());
+  writeFileSync(bed.path('postmaster.pid'), `${child.pid}\n`);
+  return child.pid ?? -1;
+}
+
+/** Gives each named parameter a value, and keeps the agents away from this machine's own servers. */
+const settings = (names: readonly string[]): Parameters => ({
+  ...Object.fromEntries(names.map((name) => [name, bed.directory])),
+  pid: bed.path('postmaster.pid'),
+  socket: bed.path('socket'),
+});
+
+describe.each(Object.entries(REQUIRED))('ocf:nyx:%s', (type, required) => {
+  test('is listed and names its required parameters, even on a host without other agents', async () => {
+    const { catalogue } = bed.agents();
+    expect(await catalogue.listResourceAgents()).toContain(`ocf:nyx:${type}`);
+    const metadata = await catalogue.metadata(`ocf:nyx:${type}`);
+    if (metadata instanceof NyxError) throw metadata;
+    expect(metadata.parameters.filter((each) => each.required).map(({ name }) => name)).toEqual(required);
+  });
+
+  test.each(required)('without %s, it refuses to start, but a probe and a stop succeed', async (name) => {
+    const run = agentWith(type, { ...settings(required), [name]: '' });
+    await expectRefusal(run, OCF_EXIT.notConfigured, `parameter ${name} is not set`);
+  });
+
+  test('without the agent that it runs, it names the package', async () => {
+    await expectRefusal(agentWith(type, settings(required), bed.ocfRoot), OCF_EXIT.notInstalled, 'resource-agents');
+  });
+
+  test.runIf(hasDebianAgent(type))('without a parameter, it still finds and stops a running server', async () => {
+    const pid = startProcess(bed.directory);
+    const run = agentWith(type, settings(required.slice(1)));
+    expect(await run('monitor')).toMatchObject({ exitCode: OCF_EXIT.genericError });
+    expect(await run('stop')).toMatchObject({ exitCode: OCF_EXIT.success });
+    expect(isAlive(pid)).toBe(false);
+  });
+});
+
+describe.runIf(hasDebianAgent('pgsqlms'))('ocf:nyx:pgsqlms with PAF', () => {
+  /** The agent on a host with all its files, whose cluster programs print `answers`. */
+  function installedAgent(answers: Parameters) {
+    for (const file of ['pg_ctl', 'postgresql.conf', 'PG_VERSION']) writeFileSync(bed.path(file), '15\n');
+    for (const name of ['crm_attribute', 'crm_node', 'crm_resource'])
+      bed.program(name, `echo '${answers[name] ?? ''}'`);
+    return agentWith('pgsqlms', { ...settings(REQUIRED.pgsqlms), system_user: userInfo().username });
+  }
+
+  test('a setting that PAF rejects fails neither a probe nor a stop', async () => {
+    await expectRefusal(installedAgent({ crm_resource: 'false' }), OCF_EXIT.notInstalled, 'notify=true');
+  });
+
+  test('a wrong directory fails only the start, and a stale PID file gets no process killed', async () => {
+    const pid = startProcess('/');
+    await expectRefusal(agentWith('pgsqlms', settings(REQUIRED.pgsqlms)), OCF_EXIT.notInstalled, 'pg_ctl is missing');
+    expect(isAlive(pid)).toBe(true);
+  });
+
+  test.each([
+    ['promote', 'outdated', 'crm_attribute', 'yes'],
+    ['start', 'only two nodes', 'crm_node', '1 nyx-primary member\n2 b member\n3 c member'],
+  ])('refuses to %s: %s', async (action, reason, program, answer) => {
+    expect((await installedAgent({ [program]: answer })(action)).exitReason).toContain(reason);
+  });
+});
