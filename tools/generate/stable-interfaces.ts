@@ -14,7 +14,7 @@ const pathOf = (file: string): string => join(import.meta.dirname, '../..', file
 const read = (file: string): string => (existsSync(pathOf(file)) ? readFileSync(pathOf(file), 'utf8') : '');
 
 const interfaces = await readInterfaces();
-const { api, metrics, commands } = interfaces;
+const { api, metrics, commands, defaults, hostNames } = interfaces;
 const promises = promisesOf(interfaces);
 const routes = operationsOf(api).filter((each) => each['x-stability'] === 'stable');
 
@@ -47,6 +47,8 @@ const fieldRows = Object.entries(stable.STABLE_FIELDS).map(([owner, paths]) => [
 const metricRows = Object.entries(metrics)
   .filter(([name]) => stable.STABLE_METRICS.includes(name))
   .map(([name, { type, labels, help }]) => [code([name]), type, code(labels), help]);
+const defaultRows = Object.entries(defaults).map(([key, value]) => [code([key]), code([String(value)])]);
+const hostRows = Object.entries(hostNames).map(([kind, names]) => [kind, code(names)]);
 
 const PAGE = `# Stable interfaces
 
@@ -83,6 +85,16 @@ The stable kinds of problems are ${code(stable.STABLE_PROBLEM_KINDS)}.
 
 The stable [error codes](errors.md), [event kinds](events.md) and [findings](doctor.md) are marked on their pages.
 All states of a stable field are stable. [Cluster and service states](status.md) have their own page, and the OpenAPI document has the others.
+
+## Defaults
+
+These defaults of the [configuration file](configuration.md) are stable. The values are those of a cluster with two nodes and no related setting.
+
+${table(['key', 'default'], defaultRows)}
+
+## Hosts
+
+${table(['kind', 'stable'], [...hostRows, ['[program for agents](agent-programs.md)', code(stable.STABLE_AGENT_PROGRAMS)]])}
 `;
 
 /** Marks the last cell of each three-column row that starts with one of `names`, and of no other row. */

@@ -19,6 +19,11 @@ it('everything that is declared as stable exists', () => {
   expect(unknownDeclarations(edited('metrics.nyx_up', undefined))).toEqual(['metric nyx_up']);
 });
 
+it('the defaults are read in the terms of the file, and include no time', () => {
+  expect(interfaces.defaults).toMatchObject({ 'defaults.migration-threshold': 3, 'fencing.DEVICE.action': 'off' });
+  expect(Object.keys(interfaces.defaults).filter((key) => /timeout|interval|delay|period/.test(key))).toEqual([]);
+});
+
 /** Returns the promises after setting `path` in a copy of the real interfaces. `undefined` deletes, and `+` appends. */
 function edited(path: string, value: unknown) {
   const copy = JSON.parse(JSON.stringify(interfaces));
@@ -37,6 +42,7 @@ const STATES = 'api.components.schemas.LinkStatus.properties.state.x-extensible-
 const ROUTE = 'api.paths./api/v1/maintenance.post';
 const BODY = `${ROUTE}.requestBody.content.application/json.schema`;
 const STOP = 'api.paths./api/v1/resources/{id}/stop.post';
+const OPTIONS = 'configuration.properties.options';
 const TEXT = { type: 'string' };
 const WITH_KEY = { type: 'object', required: ['key'], properties: { key: TEXT } };
 const field = (schema: object) => ({ ...schema, 'x-stability': 'stable' });
@@ -83,6 +89,18 @@ describe('an update of the baseline', () => {
     ['a removed event kind', 'eventKinds', [], 'event failover'],
     ['a removed problem kind', 'problemKinds', [], 'problem link'],
     ['a removed finding', 'findings', [], 'finding link-dead'],
+    ['a removed option value', 'optionValues.setup --protection', ['none'], 'setup --protection'],
+    ['a webhook field that can be missing', 'webhookBodies.1.node', undefined, 'webhook.node'],
+    ['a retyped webhook field', 'webhookBodies.0.seq', '1', 'webhook.seq'],
+    ['a removed variable of alert agents', 'alertVariables.fencing', [], 'fencing CRM_alert_rc'],
+    ['a removed program for agents', 'agentPrograms', [], 'agent-program crm_node'],
+    ['a renamed unit', 'hostNames.unit', ['nyx.service'], 'unit nyxd.service'],
+    ['another default', 'defaults.ring-port', 5405, 'default ring-port'],
+    ['a removed configuration key', `${OPTIONS}.properties.without-quorum`, undefined, 'without-quorum was removed'],
+    ['a removed configuration value', `${OPTIONS}.properties.without-quorum.anyOf`, [{ const: 'stop' }], '"freeze"'],
+    ['a key that becomes required', 'configuration.required.+', 'options', 'file.options'],
+    ['a narrower range of a time', `${OPTIONS}.properties.fencing-grace-period.nyx.minMs`, 1, 'period minMs'],
+    ['a new limit in the file', `${OPTIONS}.maxProperties`, 1, 'maxProperties is a new'],
   ])('refuses %s', (_, path, value, complaint) => {
     const promises = edited(path, value);
     expect(() => updatedBaseline(text, promises)).toThrow(complaint);
@@ -101,6 +119,9 @@ describe('an update of the baseline', () => {
     ['a new state', `${STATES}.+`, 'slow'],
     ['a new optional argument', 'commands.doctor.usage', '[NODE]'],
     ['a new option', 'commands.doctor.options.quick', { help: '' }],
+    ['a new option value', 'optionValues.setup --timing.+', 'slow'],
+    ['a new webhook field', 'webhookBodies.0.site', 'a'],
+    ['a new optional section with a required key', `${OPTIONS}.properties.extra`, WITH_KEY],
     ['the removal of an unstable field', `${NODE}.properties.downLinks`, undefined],
     ['the removal of an unstable route', 'api.paths./api/v1/views', undefined],
     ['the removal of an unstable option', 'commands.status.options.short', undefined],

@@ -2,6 +2,8 @@
 
 /** The values of each subject. The first word of a subject selects its rule. */
 export type Promises = ReadonlyMap<string, readonly string[]>;
+/** The values of lines with the same subject add up. */
+export type Lines = Generator<readonly [subject: string, ...values: string[]]>;
 
 export const BASELINE = 'tools/stable/baseline.txt';
 /** The value of an input or a field that may be omitted. */
@@ -41,7 +43,7 @@ function isKept(subject: string, before: readonly string[], now: readonly string
   return false;
 }
 
-/** True if a new subject refuses a request or command line that was valid. */
+/** True if a new subject refuses a request, command line or configuration that was valid. */
 function isNewDemand(subject: string, values: readonly string[], baseline: Promises): boolean {
   const [, kind, parent] = /^(input|limit) (.*)[ .][^ .\]]+$/.exec(subject) ?? [];
   if (kind === undefined || values.includes(ABSENT)) return false;

@@ -3,10 +3,9 @@ import * as stable from '@nyx/foundation/stable-interfaces';
 import type { OpenApiDocument } from '../../packages/api/src/server/openapi.ts';
 import type { JsonSchema } from '../../packages/api/src/server/published-schema.ts';
 import type { OptionDescriptions } from '../../packages/cli/src/command.ts';
-import { ABSENT, type Promises } from './baseline.ts';
+import { ABSENT, type Lines, type Promises } from './baseline.ts';
+import { configurationLines } from './configuration.ts';
 import { type Interfaces, operationsOf } from './interfaces.ts';
-
-type Lines = Generator<readonly [subject: string, ...values: string[]]>;
 
 const CALLERS = ['public', 'viewer', 'operator', 'administrator'];
 /** Any other keyword of a request's schema is a limit, so that one which is unknown here cannot appear unnoticed. */
@@ -87,7 +86,7 @@ function* argumentLines(command: string, usage: string): Lines {
   }
 }
 
-function* commandLines({ commands, globalOptions, exitCodes }: Interfaces): Lines {
+function* commandLines({ commands, globalOptions, optionValues, exitCodes }: Interfaces): Lines {
   yield* optionLines('nyxctl', globalOptions, stable.STABLE_GLOBAL_OPTIONS);
   for (const [name, { options, json }] of Object.entries(stable.STABLE_COMMANDS)) {
     const command = commands[name];
@@ -97,6 +96,7 @@ function* commandLines({ commands, globalOptions, exitCodes }: Interfaces): Line
     yield* optionLines(name, command.options, options);
     yield [`json ${name}`, ...json];
   }
+  for (const [option, values] of Object.entries(optionValues)) yield [`values ${option}`, ...values.map(quoted)];
   for (const [command, codes] of Object.entries(exitCodes))
     for (const [meaning, code] of Object.entries(codes)) yield [`exit-code ${command} ${meaning}`, String(code)];
 }
@@ -112,12 +112,31 @@ function* codeLines({ metrics, errors, eventKinds, problemKinds, findings }: Int
   for (const kind of findings) if (stable.STABLE_FINDINGS.includes(kind)) yield [`finding ${kind}`];
 }
 
-/** Returns the promises that `interfaces` keep: routes, fields, commands, metrics and codes, in that order. */
+function* alertLines({ webhookBodies, alertVariables }: Interfaces): Lines {
+  const typeOf = (value: unknown): string => (value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value);
+  for (const key of webhookBodies.flatMap(Object.keys))
+    yield [`field webhook.${key}`, ...webhookBodies.map((body) => (key in body ? typeOf(body[key]) : ABSENT))];
+  for (const [kind, names] of Object.entries(alertVariables))
+    for (const name of names) yield [`alert-variable ${kind} ${name}`];
+}
+
+function* hostLines({ agentPrograms, hostNames }: Interfaces): Lines {
+  for (const name of agentPrograms) if (stable.STABLE_AGENT_PROGRAMS.includes(name)) yield [`agent-program ${name}`];
+  for (const [kind, names] of Object.entries(hostNames)) for (const name of names) yield [`${kind} ${name}`];
+}
+
+function* fileLines({ configuration, defaults }: Interfaces): Lines {
+  for (const [key, value] of Object.entries(defaults)) yield [`default ${key}`, quoted(value)];
+  yield* configurationLines('file', configuration);
+}
+
+/** Returns the promises that `interfaces` keep, in the order of the baseline. */
 export function promisesOf(interfaces: Interfaces): Promises {
   const isField = (subject: string): number => Number(/^(field|values) /.test(subject));
   const routes = [...routeLines(interfaces.api)].sort(([one], [other]) => isField(one) - isField(other));
+  const others = [commandLines, codeLines, alertLines, hostLines, fileLines].flatMap((lines) => [...lines(interfaces)]);
   const promises = new Map<string, readonly string[]>();
-  for (const [subject, ...values] of [...routes, ...commandLines(interfaces), ...codeLines(interfaces)])
+  for (const [subject, ...values] of [...routes, ...others])
     promises.set(subject, [...new Set([...(promises.get(subject) ?? []), ...values])]);
   return promises;
 }
@@ -137,5 +156,6 @@ export function unknownDeclarations(promises: Promises): readonly string[] {
     each('event ', stable.STABLE_EVENT_KINDS),
     each('problem ', stable.STABLE_PROBLEM_KINDS),
     each('finding ', stable.STABLE_FINDINGS),
+    each('agent-program ', stable.STABLE_AGENT_PROGRAMS),
   ].flatMap((declared) => declared.filter((subject) => !subjects.has(subject)));
 }

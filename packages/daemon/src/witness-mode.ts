@@ -9,10 +9,12 @@ import { ClusterTokens, enterStateDirectory, loadServerIdentity, startWitnessSer
 import { errorText } from './kernel/availability.ts';
 import { openLog } from './logging.ts';
 
+export const WITNESS_PORT = 2225;
+
 const OPTIONS = {
   'state-dir': { type: 'string', default: '/var/lib/nyx-witness' },
   address: { type: 'string' },
-  port: { type: 'string', default: '2225' },
+  port: { type: 'string', default: String(WITNESS_PORT) },
   json: { type: 'boolean', default: false },
   version: { type: 'boolean', default: false },
   help: { type: 'boolean', default: false },

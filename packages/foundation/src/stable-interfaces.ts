@@ -1,5 +1,6 @@
 /**
- * Declares the interfaces that every 1.x release keeps. Anything that is not listed here is unstable.
+ * Declares the interfaces that every 1.x release keeps. The configuration file, alerts and the names on a host need no
+ * declaration, because `tools/stable` records them whole. Anything else that is not listed here is unstable.
  *
  * An entry can never be taken back, so add one only when a script or a monitoring system needs it. See "Make an interface
  * stable" in `CONTRIBUTING.md`.
@@ -169,3 +170,8 @@ export const STABLE_FINDINGS = words(`
   node-absent version-differs nyx-not-enabled other-manager-runs other-manager-enabled disk-nearly-full link-dead
   single-link links-share-network links-share-switch clock-differs fencing-fails not-fenced drbd-can-lose-writes
   watchdog-is-softdog watchdog-in-vm witness-fails failover-untested`);
+
+/** The programs that agents and DRBD call. Their exit codes are stable too. */
+export const STABLE_AGENT_PROGRAMS = words(`
+  attrd_updater cibadmin crm_attribute crm_error crm_failcount crm_master crm_mon crm_node crm_resource crm_simulate
+  drbd-fence-peer drbd-unfence-peer pacemakerd stonith_admin`);

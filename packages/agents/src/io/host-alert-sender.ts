@@ -7,6 +7,7 @@ import { alertEnvironment } from '../core/alert-environment.ts';
 import { alertMail } from '../core/alert-mail.ts';
 import { errorSummaryLine } from '../core/error-summary-line.ts';
 import { printableTail } from '../core/printable-text.ts';
+import { webhookBody } from '../core/webhook-body.ts';
 import { agentBaseEnvironment } from './agent-environment.ts';
 import {
   type AgentProcessContext,
@@ -45,7 +46,7 @@ export class HostAlertSender implements AlertSender {
           timeoutMs,
         );
       case 'webhook':
-        return postJson(address.webhook, { consoleUrl: null, ...payload }, timeoutMs);
+        return postJson(address.webhook, webhookBody(payload), timeoutMs);
       case 'mail':
         return this.#mail(
           address.recipients,

@@ -67,8 +67,12 @@ export const Operations = Mapping({
   promote: Type.Optional(Mapping({ ...Operation.properties, ...delay }, { description: 'The promote operation.' })),
   demote: Type.Optional(Mapping(Operation.properties, { description: 'The demote operation.' })),
   notify: Type.Optional(Mapping(common, { description: 'The clone notification operation.' })),
-  'migrate-to': Type.Optional(Mapping(common, { description: 'The live migration step on the source node.' })),
-  'migrate-from': Type.Optional(Mapping(common, { description: 'The live migration step on the target node.' })),
+  'migrate-to': Type.Optional(
+    Mapping(common, { description: 'The live migration step on the source node. Experimental.' }),
+  ),
+  'migrate-from': Type.Optional(
+    Mapping(common, { description: 'The live migration step on the target node. Experimental.' }),
+  ),
   probe: Type.Optional(
     Mapping(
       {

@@ -16,7 +16,7 @@ import { claimLatestData, releaseLatestData } from './replication-programs.ts';
 import { crmResource, crmSimulate } from './resource-programs.ts';
 import { crmStatus } from './status-program.ts';
 
-const PROGRAMS: ReadonlyMap<string, AgentProgram> = new Map([
+export const PROGRAMS: ReadonlyMap<string, AgentProgram> = new Map([
   ['attrd_updater', attributeUpdater],
   ['cibadmin', cibQuery],
   ['crm_attribute', crmAttribute],
