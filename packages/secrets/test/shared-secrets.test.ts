@@ -1,4 +1,4 @@
-/** Checks the guarantees about secrets in `docs/reference/guarantees.md`. */
+/** Checks the guarantees about secrets in `docs/internals/checkers.md`. */
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';

@@ -1,4 +1,4 @@
-/** Enforces mandatory orders and the order of groups: the Order and Restart guarantees of `docs/reference/guarantees.md`. */
+/** Enforces mandatory orders and the order of groups: the Order and Restart guarantees of `docs/internals/checkers.md`. */
 import type { HistoryProblem } from './entries.ts';
 import {
   ENTERS,

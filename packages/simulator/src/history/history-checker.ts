@@ -1,5 +1,5 @@
 /**
- * Judges an agents' log against the configuration: the Order and Restart guarantees of `docs/reference/guarantees.md`.
+ * Judges an agents' log against the configuration: the Order and Restart guarantees of `docs/internals/checkers.md`.
  * The checker shares no code with the scheduler or the manager, and reads none of their state.
  */
 import { Dependencies } from './dependencies.ts';
