@@ -71,6 +71,7 @@ describe('documents', () => {
     const rows = records.map(({ path, text }) => {
       const [, number, title] = /^# (\d{4}): (.*)/.exec(text) ?? [];
       const successor = /^Status: superseded by \[?(\d{4})/m.exec(text)?.[1];
+      expect(text, path).toMatch(/^Status: /m);
       expect(path).toContain(`/${number}-`);
       return `| [${number}](${posix.basename(path)}) | ${title}${successor ? ` (superseded by ${successor})` : ''} |`;
     });

@@ -11,7 +11,7 @@ const contrast = (subject: string, nyx: string, pacemaker: string): readonly str
   nyx === pacemaker ? [] : [`${subject}: Nyx ${nyx}; Pacemaker ${pacemaker}`.replaceAll(A, 'A').replaceAll(B, 'B')];
 
 /** Returns `primitive` and the primitives that a group or an order constraint puts after it, directly or not. */
-function successorsOf({ resources, constraints }: Shape, primitive: string): ReadonlySet<string> {
+function orderedAfter({ resources, constraints }: Shape, primitive: string): ReadonlySet<string> {
   const membersOf = (reference: string): readonly string[] =>
     resources.filter(({ id }) => id === splitReference(reference)[1]).flatMap(primitivesOf);
   const sequences = [
@@ -42,7 +42,7 @@ function areRelated(shape: Shape, one: OperationRun, other: OperationRun): boole
   if (one.node !== other.node && runs.some(isLocal)) return false;
   if (runs.some(({ resource }) => resource === POWER))
     return runs.some(({ operation }) => /start|promote/.test(operation));
-  return successorsOf(shape, one.resource).has(other.resource) || successorsOf(shape, other.resource).has(one.resource);
+  return orderedAfter(shape, one.resource).has(other.resource) || orderedAfter(shape, other.resource).has(one.resource);
 }
 
 function relationOf(one: OperationRun, other: OperationRun): string {

@@ -89,7 +89,7 @@ function beginningOf(document: PartialDocument, step: Step): string | null {
   return action === 'start' ? (membersOf(document, resource)[0] ?? resource) : null;
 }
 
-function successorsOf(orders: readonly Order[]): ReadonlyMap<string, readonly string[]> {
+function orderGraph(orders: readonly Order[]): ReadonlyMap<string, readonly string[]> {
   const successors = new Map<string, string[]>();
   for (const { first, then } of orders) {
     const known = successors.get(first);
@@ -101,7 +101,7 @@ function successorsOf(orders: readonly Order[]): ReadonlyMap<string, readonly st
 
 /** Detects a cycle with Kahn's algorithm: repeatedly remove steps without predecessors, and see whether any remain. */
 function hasCycle(orders: readonly Order[]): boolean {
-  const successors = successorsOf(orders);
+  const successors = orderGraph(orders);
   const waitsFor = new Map<string, number>();
   for (const { then } of orders) waitsFor.set(then, (waitsFor.get(then) ?? 0) + 1);
   const free = [...successors.keys()].filter((id) => !waitsFor.has(id));
@@ -132,7 +132,7 @@ function firstClosing(orders: readonly Order[], sound: number): number {
 
 /** Returns the shortest chain of orderings from one step to another. */
 function wayBetween(orders: readonly Order[], from: string, to: string): readonly string[] {
-  const successors = successorsOf(orders);
+  const successors = orderGraph(orders);
   const reachedFrom = new Map<string, string | null>([[from, null]]);
   for (const id of reachedFrom.keys()) {
     if (id === to) break;

@@ -48,7 +48,7 @@ export function servingWeights(cluster: ConfiguredState): ReadonlyMap<string, nu
     cluster.state.transition.moves.some(
       ({ resource, from, to }) => (to === null ? node === from : node !== to) && includes(service, resource),
     );
-  const successors = successorsOf(cluster, (service, node) => isBarred(service, node) || isMoved(service, node));
+  const successors = soleSuccessors(cluster, (service, node) => isBarred(service, node) || isMoved(service, node));
   return weightsWith(cluster, successors);
 }
 
@@ -60,7 +60,7 @@ export function isGivingUp(cluster: ConfiguredState, self: string, isShuttingDow
   const entersStandby = cluster.state.proposals.some(({ attributes }) => attributes[self]?.standby);
   const isBarred = barOf(cluster, isShuttingDown || entersStandby ? self : null);
   if (!wantedServices(cluster).every((service) => isBarred(service, self))) return false;
-  const successors = successorsOf(cluster, isBarred);
+  const successors = soleSuccessors(cluster, isBarred);
   const weights = weightsWith(cluster, successors);
   return successors.size > 0 && Math.max(...weights.values()) > (weights.get(self) ?? 0);
 }
@@ -73,8 +73,8 @@ function weightsWith({ state, configuration }: ConfiguredState, successors: Read
   return weights;
 }
 
-/** Returns the successor of each primitive whose service has one. */
-function successorsOf(cluster: ConfiguredState, isBarred: Bar): ReadonlyMap<string, string> {
+/** Returns the successor of each primitive whose service only one of the two nodes may run. */
+function soleSuccessors(cluster: ConfiguredState, isBarred: Bar): ReadonlyMap<string, string> {
   const { state, configuration } = cluster;
   const successors = new Map<string, string>();
   const nodes = state.nodes.filter(({ name }) => configuration.nodes.some((node) => node.name === name));

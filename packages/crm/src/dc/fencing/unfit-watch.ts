@@ -77,7 +77,7 @@ export class UnfitWatch {
   /** Whether a fencing may be about to begin, so that the cluster has not settled. */
   isDeciding(state: ClusterState): boolean {
     return this.#current.some(([target, { replies }]) =>
-      [target, ...successorsOf(state, target)].some((name) => !replies.has(name)),
+      [target, ...fitPeersOf(state, target)].some((name) => !replies.has(name)),
     );
   }
 
@@ -98,7 +98,7 @@ export class UnfitWatch {
       if (nowMs - suspect.clearedMs > RELAPSE_MS) this.#suspects.delete(target);
     }
     const tested: TestedSuccessors = (target, graceMs, resources) => {
-      const successors = successorsOf(state, target);
+      const successors = fitPeersOf(state, target);
       if (pendingFencing(state).some((each) => each.target === target)) return successors;
       const suspect = this.#suspect(view, target, graceMs);
       if (nowMs >= suspect.queryDueMs) {
@@ -147,7 +147,7 @@ function unfitNeed(view: ObstructionView, node: NodeRecord, tested: TestedSucces
   const { state } = view;
   const target = node.name;
   const obstructions = obstructionsBy(view, node);
-  const expected = curedByFencing(view, node, obstructions, successorsOf(state, target));
+  const expected = curedByFencing(view, node, obstructions, fitPeersOf(state, target));
   const cured = expected && curedByFencing(view, node, obstructions, tested(target, GRACE_MS, expected.unlaunchable()));
   return cured ? { target, reason: cured.reason, ground: 'unfit' } : null;
 }
@@ -157,10 +157,10 @@ const isForFailedStop = (state: ClusterState, target: string): boolean =>
   isNodeOnline(state, target) &&
   !isFencingRequested(state, target) &&
   failedStopsOn(state, target).length > 0 &&
-  successorsOf(state, target).length > 0;
+  fitPeersOf(state, target).length > 0;
 
 /** The members that are fit by their last report, and will stay. */
-const successorsOf = (state: ClusterState, target: string): readonly string[] =>
+const fitPeersOf = (state: ClusterState, target: string): readonly string[] =>
   state.nodes
     .filter((node) => isFit(node) && !isLeaving(node))
     .map(({ name }) => name)

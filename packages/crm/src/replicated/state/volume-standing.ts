@@ -2,7 +2,33 @@
  * Remembers what the nodes' reports have proved about the data on each DRBD disk (decision 0108).
  *
  * A disk's own state can mislead in both directions. A disconnected secondary stays `UpToDate` while its peer writes, and
- * a restarted disk is only `Consistent` although no node has written.
+ * a restarted disk is only `Consistent` although no node has written. So each disk has a *standing*, or none:
+ *
+ * - `current`: it reports `UpToDate`.
+ * - `ahead`: it may have writes that no peer has, so no other node is promoted.
+ * - `restarted`: it was current until DRBD went down, and has missed no write, so it gets a promotion score.
+ *
+ * In each part of the table, the first matching row applies. Without one, the standing stays. "By report" is `current` for
+ * an `UpToDate` disk on an online node, and otherwise none.
+ *
+ * | when                  | from               | condition                                      | to        |
+ * |-----------------------|--------------------|------------------------------------------------|-----------|
+ * | the node reports      | ahead              | the peer's disk is not reported as `UpToDate`  | ahead     |
+ * | (`noteStandings`)     | none, current      | `isAhead`                                      | ahead     |
+ * |                       | restarted          | `UpToDate`                                     | restarted |
+ * |                       | any                | `UpToDate`                                     | current   |
+ * |                       | any                | `Outdated`, `Inconsistent` or `hasLostDisk`    | none      |
+ * |                       | current, ahead     | any other disk state, or DRBD is down          | restarted |
+ * |-----------------------|--------------------|------------------------------------------------|-----------|
+ * | the state changes     | ahead, restarted   | the volume is no longer configured             | none      |
+ * | (`followStandings`)   | ahead              | any node has the claim                         | by report |
+ * |                       | restarted          | `isAhead`, and no node has the claim           | ahead     |
+ * |                       | restarted          | unmanaged anywhere, or a peer may be promoted  | by report |
+ * |                       | restarted          | `UpToDate`, and the agent has set its score    | current   |
+ * |                       | restarted          | the node is not online                         | none      |
+ * |-----------------------|--------------------|------------------------------------------------|-----------|
+ * | a join or a `recover` | current, restarted | always                                         | none      |
+ * | (`doubtStandings`)    |                    |                                                |           |
  */
 import { placedPrimitive, type ReplicatedDisk, replicatedDisks } from '@nyx/config';
 import { isOnline } from '../machines/node-machine.ts';
