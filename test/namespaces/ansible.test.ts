@@ -86,7 +86,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('Ansible', () => {
   it('shows the plan without secrets in check mode, and changes nothing in a second run, not even a new witness', async () => {
     const { first } = site();
     const witness =
-      'witness: { backend: etcd, url: "https://192.168.2.9:2379", disarmed: true }\nwatchdog: { self-fencing: true }';
+      'witness: { backend: etcd, url: "https://192.168.2.9:2379", disarmed: true }\nwatchdog: { self-fencing: true, timeout: 21s }';
     await first.must(`{ nyxctl config show; echo '${witness}'; } | nyxctl config apply -`);
     const configuration = await first.must('nyxctl config show');
     const withPassword = managedConfiguration(site()).replace('{ secret: bmc }', 'opensesame');
