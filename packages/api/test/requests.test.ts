@@ -36,6 +36,13 @@ it('a secret with a NUL is refused', async () => {
 });
 
 describe('a change', () => {
+  it('has no outcome if it restarts the manager that would report one', async () => {
+    const acceptance = { seq: 1, version: 1, summary: 'restarting', restartsManager: true };
+    vi.spyOn(service, 'submit').mockResolvedValueOnce(acceptance);
+    const response = await app.inject(post('/resources/res_ip/cleanup?wait=settled'));
+    expect([response.statusCode, response.json().outcome]).toEqual([202, null]);
+  });
+
   it.each([
     [post('/nodes/nyx-primary/standby'), { type: 'standby', nodes: ['nyx-primary'], stopServices: false }],
     [

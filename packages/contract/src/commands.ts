@@ -272,6 +272,8 @@ export type CommandAcceptance = Pick<Static<typeof CommandAcceptance>, 'seq' | '
   readonly interruptsServices?: boolean;
   /** The declared state already held, so there is no new version or event. */
   readonly isUnchanged?: true;
+  /** The manager that has answered restarts now, so it can report no outcome. */
+  readonly restartsManager?: boolean;
 };
 
 const CommandError = Type.Object({

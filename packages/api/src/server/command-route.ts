@@ -69,8 +69,11 @@ export async function executeCommand(
   reply: FastifyReply,
 ): Promise<CommandAnswer> {
   const timeoutMs = waitMs(query);
-  const acceptance = await service.submit(command, requesterOf(principalOf(reply.request), query.reason));
-  const outcome = timeoutMs === null ? null : await service.settle(command, acceptance, timeoutMs);
+  const { restartsManager, ...acceptance } = await service.submit(
+    command,
+    requesterOf(principalOf(reply.request), query.reason),
+  );
+  const outcome = timeoutMs === null || restartsManager ? null : await service.settle(command, acceptance, timeoutMs);
   reply.code(outcome?.settled ? 200 : 202);
   const { isUnchanged, mustShutDown = false, interruptsServices = false, ...accepted } = acceptance;
   return { changed: !isUnchanged, acceptance: { ...accepted, mustShutDown, interruptsServices }, outcome, advice: [] };

@@ -83,10 +83,14 @@ export class Freeze {
       effects.replies.push({ commandId, refusal });
       return true;
     }
-    const { state } = this.#replica;
+    const { state, integrity } = this.#replica;
+    const restartsManager = integrity.fault !== null;
     const summary = messageOf({ code: 'resync-requested', parameters: {} });
     effects.send.push({ type: 'resync' });
-    effects.replies.push({ commandId, acceptance: { seq: replySeq(state), version: versionOf(state), summary } });
+    effects.replies.push({
+      commandId,
+      acceptance: { seq: replySeq(state), version: versionOf(state), summary, restartsManager },
+    });
     return true;
   }
 

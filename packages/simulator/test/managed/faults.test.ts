@@ -41,7 +41,7 @@ describe('a message that makes every replica throw', () => {
     cluster.submit('node-1', { type: 'configure', document: `${document()}# new\n`, origin: 'poison.yaml' });
     untilFrozen(cluster);
     expect(cluster.ask('node-2', { type: 'stop', resource: 'service' }).refusal?.code).toBe(CODE);
-    cluster.ask('node-2', CLEANUP);
+    expect(cluster.ask('node-2', CLEANUP).acceptance?.restartsManager).toBe(true);
     cluster.runUntil(() => NODES.every((name) => cluster.host(name).manager?.core.fault === null));
     cluster.settle();
     expect(cluster.log).toEqual(before);

@@ -36,6 +36,20 @@ it('neither recovers nor fences, even if a resource asks to be managed', () => {
   expect(JSON.stringify(cluster.core('node-2').status())).not.toContain('nyxctl node fence');
 });
 
+it('does not blame a confirmation for the resources that an observer never starts', () => {
+  const cluster = observer();
+  cluster.kill('node-1');
+  cluster.runFor(10_000);
+  const command: ClusterCommand = { type: 'recover', confirm: ['node-1'] };
+  const { acceptance } = cluster.ask('node-2', command);
+  cluster.runFor(5000);
+  expect(cluster.core('node-2').outcomeOf(acceptance?.seq ?? -1, false, command)).toMatchObject({
+    settled: true,
+    blocked: GROUP.map((resource) => ({ resource })),
+    errors: [],
+  });
+});
+
 it('unfences no node before the handover, and restarts nothing for the unfencing after it', () => {
   const device = 'reservation: { agent: fence_disk, targets: [node-1, node-2], unfence: true }';
   const sharedDisk = document().replace(/fencing:(\n {2}.*)+/, `fencing:\n  ${device}`);

@@ -158,7 +158,9 @@ const mayStopServices = (command: ClusterCommand): boolean =>
   command.type === 'stop' || ('stopServices' in command && command.stopServices);
 
 /** An operator who lets services stop for lack of a node has not accepted that they fail on the next one. */
-function notRunning({ command, outcome: { blocked, incidents } }: Evidence): string[] {
+function notRunning({ command, before, now, outcome: { blocked, incidents } }: Evidence): string[] {
+  // Only Pacemaker starts and stops the resources of an observer.
+  if (before.locations.configuration.observing && now.configuration.observing) return [];
   const failed = new Set(incidents.map(({ resource }) => resource));
   return blocked
     .filter(({ resource, wasBefore }) => !wasBefore && (!mayStopServices(command) || failed.has(resource)))
