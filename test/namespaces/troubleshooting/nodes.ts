@@ -7,7 +7,6 @@ import { advised, type Scene, type Situation, untilNoProblem, untilProblem } fro
 
 const UNFIT = /NYX_CLUSTER_NODE_UNFIT/;
 const NO_QUORUM = ['No quorum: only one node', 'no quorum, or waiting', 'The remaining hosts have no quorum'];
-/** A full /run has the same effect, but does not stay full. */
 const BREAK_LAUNCHES = 'mount --bind -o ro /run/nyx/operations /run/nyx/operations';
 const MANAGER = '/usr/lib/nyx/lib/nyx-manager.js';
 const MANAGER_PID = '$(pgrep -P "$(systemctl show --value -p MainPID nyxd)" -f nyx-manager)';
@@ -124,6 +123,21 @@ export const NODE_SITUATIONS: readonly Situation[] = [
     },
   },
   {
+    name: 'frees space in a full /run',
+    follows: ['A node is unfit'],
+    async run({ active, idle, printed }) {
+      const full = /holds \/run\/nyx.* is full/;
+      await idle.must('mount -o remount,size=$(($(df -m --output=used /run | tail -1) + 64))m /run');
+      await idle.must('! cat /dev/zero >/run/filler');
+      await untilProblem(active, full);
+      await idle.until('test ! -e /run/nyx/checkpoint-state');
+      expect(await idle.must(printed('df /run /var/lib/nyx'))).toContain('100% /run');
+      await idle.must('rm /run/filler');
+      for (const problem of [full, UNFIT]) await untilNoProblem(active, problem);
+      await idle.until('test -e /run/nyx/checkpoint-state');
+    },
+  },
+  {
     name: 'fences an active node that cannot launch agents',
     follows: ['A node is unfit'],
     async run({ site, active, idle, printed }) {
@@ -170,8 +184,7 @@ export const NODE_SITUATIONS: readonly Situation[] = [
       expect(await active.must(await advised(active, 'nyxctl events'))).toContain('a bug');
       const command = await advised(active, 'nyxctl cleanup');
       expect(command).toBe(printed('nyxctl cleanup'));
-      // The manager that answers restarts too, so the command cannot wait for the result.
-      expect((await active.run(command)).stdout).toContain('are restarting');
+      expect(await active.must(command)).toContain('are restarting');
       await untilNoProblem(active, /NYX_CLUSTER_STATE_INCONSISTENT/);
     },
   },

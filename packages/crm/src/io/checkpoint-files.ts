@@ -16,6 +16,7 @@ const CONTENT = /^(\S+) (\S+)\n(.*)$/s;
 const OPERATION_FILE = /^checkpoint-operation-(.+)(?<!\.new)$/;
 
 export class CheckpointFiles {
+  isDirectoryFull = false;
   readonly #directory: string;
   readonly #log: Log;
   /** The monotonic clock of each process has its own origin. */
@@ -56,6 +57,8 @@ export class CheckpointFiles {
   /** Replaces a file. If that fails, it removes the file, so that the next manager never resumes from an outdated one. */
   write({ file, text }: CheckpointWrite): void {
     if (text === null) return this.#remove(file);
+    // The removal has freed enough space to launch agents. Taking it back would make the node unfit after every other write.
+    if (file === 'state' && this.#isFailing && this.isDirectoryFull) return this.#remove(file);
     try {
       replaceFileSync(this.#path(file), `${FORMAT} ${this.#originMs}\n${text}`);
       if (file === 'state') this.#isFailing = false;

@@ -1,4 +1,4 @@
-/** Watches the free space for the state directory. No write of the state reveals a full disk, because its space is reserved. */
+/** Watches free space. Writes do not reveal a full file system: the state has reserved space, and a failed checkpoint frees its own. */
 import { statfs } from 'node:fs/promises';
 
 const CHECK_INTERVAL_MS = 5000;

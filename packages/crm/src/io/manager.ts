@@ -168,7 +168,7 @@ class Manager implements RunningManager {
   );
   readonly #self: Submitter;
   readonly #coolDown: () => void;
-  #unwatchSpace = (): void => {};
+  #spaceWatches: readonly (() => void)[] = [];
   readonly #initial: AdmissionHost['initial'];
   #planQueued = false;
   #statusQueued = false;
@@ -251,15 +251,19 @@ class Manager implements RunningManager {
       onChange: (change) => this.#feed({ type: 'client-probe', ...change }),
       recoveredMs: (service) => this.#core.recoveredMs(service),
     });
-    const { node, network } = this.#options;
+    const { node, network, stateDirectory, runDirectory } = this.#options;
     network.watchConflicts((conflicts) => {
       const problems = conflicts.map((conflict) => addressConflict(node, conflict));
       this.reportProblems('addresses', problems);
     });
     const { ended } = await this.#session.begin();
-    this.#unwatchSpace = watchFreeSpace(this.#options.stateDirectory, (path) =>
-      this.reportProblems('disk', fullDisk(node, path)),
-    );
+    this.#spaceWatches = [
+      watchFreeSpace(stateDirectory, (path) => this.reportProblems('disk', fullDisk(node, path))),
+      watchFreeSpace(runDirectory, (path) => {
+        this.#checkpoint.isDirectoryFull = path !== null;
+        this.reportProblems('run', fullDisk(node, path));
+      }),
+    ];
     void ended.then((error) => this.#finish({ kind: 'ring-lost', reason: error.message }));
   }
 
@@ -370,7 +374,7 @@ class Manager implements RunningManager {
     this.#promotionClaims.close();
     this.#localFile.close();
     this.#localSync.close();
-    this.#unwatchSpace();
+    for (const stop of this.#spaceWatches) stop();
     this.#queryWorker.close();
     this.#commands.close(end.reason);
     this.#end.resolve(end);

@@ -36,6 +36,22 @@ test('a file that cannot be replaced is removed', () => {
   expect(manager().read().state).toBeNull();
 });
 
+test('a copy of the state that has not fitted leaves its space to the agents while the directory is full', () => {
+  const first = manager();
+  const afterWriting = (text: string): string | null => {
+    first.write({ file: 'state', text });
+    return manager().read().state;
+  };
+  first.isDirectoryFull = true;
+  expect(afterWriting('fits')).toBe('fits');
+  mkdirSync(join(directory, 'checkpoint-state.new'));
+  expect(afterWriting('fails')).toBeNull();
+  rmSync(join(directory, 'checkpoint-state.new'), { recursive: true });
+  expect(afterWriting('would fit again')).toBeNull();
+  first.isDirectoryFull = false;
+  expect(afterWriting('has room')).toBe('has room');
+});
+
 test('a file in another format counts as missing', () => {
   writeFileSync(join(directory, 'checkpoint-note'), '2 0\n{}');
   expect(manager().read().note).toBeNull();

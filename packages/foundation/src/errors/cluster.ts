@@ -371,7 +371,7 @@ export const CLUSTER_ERRORS = {
   },
   NYX_CLUSTER_DISK_FULL: {
     meaning:
-      'The file system of the state directory has no free blocks or inodes. Nyx stores the cluster state in reserved space, but services can fail, and logs and secrets cannot be stored.',
+      'The file system of the state directory or of /run has no free blocks or inodes. Nyx stores the cluster state in reserved space, but services and their agents can fail, and logs and secrets may not be stored.',
     remedy: 'Free up space on that node. To see whether blocks or inodes are used up, run df -h and df -i there.',
   },
   NYX_CLUSTER_DATA_DISK_LOST: {
