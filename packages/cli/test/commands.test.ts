@@ -261,6 +261,15 @@ describe('recover', () => {
     expect(bed.service.commands).toEqual([]);
   });
 
+  it('does not doubt the loss when an interrupted command has already taken the claim', async () => {
+    const status = bed.service.status();
+    const request = { by: 'root', reason: '', at: '2026-01-01T00:00:00.000Z' };
+    const claim = { kind: 'promotion', resource: 'res_ip', node: status.seenBy, ...request } as const;
+    bed.service.status = () => ({ ...status, overrides: [claim] });
+    const { stderr } = await bed.answer([false], ...LAST_RESORT);
+    expect(stderr.replace(/\s+/g, ' ')).toContain('loses all writes that nyx-primary has made alone');
+  });
+
   it.each(Object.entries(recoveries))('confirms a peer only if the cluster waits for it: %s', async (_, make) => {
     bed.service.evidence = make();
     await bed.answer([true], ...LAST_RESORT);

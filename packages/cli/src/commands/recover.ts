@@ -20,7 +20,10 @@ function dataRisks({ seenBy, overrides }: StatusView, resources: readonly string
   const peers = listedInFull(off);
   const losses = resources.map((resource) => {
     const claim = overrides.find((each) => each.kind === 'promotion' && each.resource === resource);
-    return claim && claim.node !== seenBy
+    // An interrupted command has already replaced the peer's claim, and the date of that claim with it.
+    if (claim?.node === seenBy)
+      return `${resource} loses all writes that ${peers} has made alone. If you are repeating this command, its first warning still applies.`;
+    return claim
       ? `${resource} loses all writes that ${claim.node} has made alone, since about ${claim.at.slice(0, 16).replace('T', ' ')} UTC.`
       : `${resource} loses any writes that ${peers} made after its last contact with ${seenBy}. Nyx cannot tell whether there are any.`;
   });
