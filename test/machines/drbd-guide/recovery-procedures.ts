@@ -114,8 +114,6 @@ async function outdated(active: Guest, idle: Guest): Promise<void> {
 async function lastSurvivorLost(active: Guest, idle: Guest): Promise<void> {
   await loseHost(idle, active);
   await active.must(`echo lost >${WRITTEN_ALONE} && sync`);
-  // Until the next write of the state, the disk has the claim only as a proposal, which is not reported as diverged.
-  await submitChange(active, `nodes/${idle.name}/standby`);
   await active.unplug();
   await bootAlone(idle);
   await continueAlone(idle, active);

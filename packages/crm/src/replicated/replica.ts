@@ -10,6 +10,7 @@
 import type { ClusterConfiguration } from '@nyx/config';
 import type { GroupConfiguration, GroupLeaveReason, GroupMember } from '@nyx/membership/client';
 import { refusalFor } from '../reporting/refusals.ts';
+import { divergenceOf } from './agreement/divergence.ts';
 import { type Agreed, forceAgreement, isMajority, type PartitionRole } from './agreement/primary-component.ts';
 import {
   orderedSummaries,
@@ -439,9 +440,10 @@ export class Replica {
       source.component.change !== own.change ||
       source.component.dataChoices !== own.dataChoices ||
       source.component.recoveries !== own.recoveries;
+    const replica = { state: this.state, isLive: this.#historyId !== null };
+    const diverged = source && divergenceOf(replica, source, this.#environment.digest);
+    if (diverged) this.consequences.push({ type: 'diverged', ...diverged });
     if (isOutdated) this.#historyId = null;
-    const diverged = agreement.diverged.find((entry) => entry.name === this.#self.name);
-    if (diverged) this.consequences.push({ type: 'diverged', versions: diverged.versions, state: this.state });
   }
 
   #takeSnapshotPart(part: Snapshot): void {

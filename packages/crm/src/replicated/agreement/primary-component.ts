@@ -12,9 +12,8 @@
  */
 
 import type { ClusterConfiguration } from '@nyx/config';
-import { type Phrase, phrase, phraseText, renderPhrase } from '../../reporting/phrases.ts';
+import { phrase, phraseText, renderPhrase } from '../../reporting/phrases.ts';
 import type { AbsentNode, ComponentRecord, Summary } from '../messages/messages.ts';
-import { compareLineage, missingVersions } from '../state/lineage.ts';
 
 /**
  * The role of a partition, which determines what its members may do.
@@ -62,14 +61,14 @@ export interface Agreed {
   /** The members that must copy the source's replica. */
   readonly behind: readonly string[];
   readonly refused: readonly RefusedMember[];
-  /** The members that have configuration versions which the source lacks. */
-  readonly diverged: readonly { readonly name: string; readonly versions: Phrase }[];
 }
 
 export type Agreement = Waiting | Agreed;
 
 type Place = ComponentRecord['majority'];
 const comparePlaces = (left: Place, right: Place): number => left.ringSeq - right.ringSeq || left.change - right.change;
+
+export const hadMajority = (record: ComponentRecord): boolean => comparePlaces(record, record.majority) === 0;
 
 /** A node whose data was given up loses, however often it was recovered without its peer. */
 const compareInterventions = (left: ComponentRecord, right: ComponentRecord): number =>
@@ -173,7 +172,6 @@ function agreed(
     inSync: inSync.map((summary) => summary.name),
     behind: behind.map((summary) => summary.name),
     refused,
-    diverged: behind.flatMap((summary) => divergenceOf(summary, source)),
   };
 }
 
@@ -334,16 +332,4 @@ function fileDisagreement(accepted: readonly Summary[]): Waiting | null {
     reason,
   }));
   return { kind: 'waiting', reason, refused, lastSurvivor: null };
-}
-
-function divergenceOf(summary: Summary, source: Summary): Agreed['diverged'] {
-  const relation = compareLineage(source.lineage, summary.lineage);
-  // Within one primary partition, one member may have seen a change committed just before another did.
-  const isAhead = relation === 'descendant' && compareComponents(summary.component, source.component) !== 0;
-  if (relation !== 'diverged' && !isAhead) return [];
-  const apart = missingVersions(source.lineage, summary.lineage);
-  const first = apart[0];
-  const last = apart.at(-1);
-  if (!first || !last) return [];
-  return [{ name: summary.name, versions: phrase('versions', { first: first.sequence, last: last.sequence }) }];
 }
