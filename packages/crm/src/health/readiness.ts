@@ -1,6 +1,11 @@
 /** Determines from the replicated state whether a node could continue without its peer, and could fence it. */
 import { type ClusterConfiguration, devicesFor, fencingLevelOf, levelDefect, weakRequirementOf } from '@nyx/config';
-import { type ClusterState, type ConfiguredState, isNodeOnline } from '../replicated/state/cluster-state.ts';
+import {
+  type ClusterState,
+  type ConfiguredState,
+  hasSelfFencing,
+  isNodeOnline,
+} from '../replicated/state/cluster-state.ts';
 import { instanceNames } from '../replicated/state/instance-queries.ts';
 import { mayTakeOver } from '../replicated/state/overrides.ts';
 import {
@@ -23,9 +28,11 @@ export const needsFencing = (configuration: ClusterConfiguration, resource: stri
 
 /** Returns why the node could not be fenced if it failed now, by a device or by its watchdog, or `null`. */
 export function fencingObstacle({ state, configuration }: ConfiguredState, node: string): Obstacle | null {
-  if (!configuration.fencing.enabled || configuration.watchdog?.selfFencing) return null;
+  if (!configuration.fencing.enabled || hasSelfFencing({ state, configuration })) return null;
   if (selfFencingMs(state, node) !== null) return null;
   const devices = devicesFor(configuration, node).filter((device) => !levelDefect(configuration, device));
+  if (devices.length === 0 && configuration.watchdog?.selfFencing)
+    return { cause: 'fence-device', why: phrase('self-fencing-pending') };
   if (devices.length === 0)
     return configuration.witness
       ? { cause: 'witness', why: phrase('no-device-or-watchdog', { node }) }

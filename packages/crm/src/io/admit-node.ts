@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { type ClusterConfiguration, nodeOfHost, SECRETS_DIRECTORY } from '@nyx/config';
 import type { ClusterService, JoiningNode, JoinPreview, NodeFiles, Submitter } from '@nyx/contract';
-import { type Log, NyxError, t } from '@nyx/foundation';
+import { joinSentences, type Log, NyxError, t } from '@nyx/foundation';
 import type { ResolveSecret } from '../ports.ts';
 import type { QueryWorker } from '../query-worker/index.ts';
 import { isOnline } from '../replicated/machines/node-machine.ts';
@@ -13,7 +13,7 @@ import type { KeptDocument } from '../replicated/state/document-revisions.ts';
 type ListedCluster = Pick<ClusterConfiguration, 'cluster' | 'nodes' | 'keyFile'> & { readonly document: string };
 
 export interface AdmissionHost {
-  readonly service: Pick<ClusterService, 'submit'>;
+  readonly service: Pick<ClusterService, 'submit' | 'status'>;
   readonly queryWorker: Pick<QueryWorker, 'ask'>;
   readonly resolveSecret: ResolveSecret;
   readonly log: Log;
@@ -39,6 +39,15 @@ function refuseChangedFiles({ nodes, committed }: Readonly<ClusterState>): void 
   throw new NyxError('NYX_CLUSTER_FILE_DIFFERS', t`${path} on ${node} differs from the current configuration`, {
     remedy: `To discard the local changes, run on ${node}: nyxctl config show > ${path}. Then join the new host again.`,
   });
+}
+
+/** A ring that needs a restart refuses every reload, so it would not learn of the new node even with a current file. */
+function refusePendingSettings({ service }: AdmissionHost): void {
+  const code = 'NYX_CLUSTER_SETTINGS_PENDING';
+  const pending = service.status().verdict.problems.find((problem) => problem.code === code);
+  if (!pending) return;
+  const remedy = joinSentences([t`Put the setting into effect before the host joins.`, pending.nextStep?.text ?? null]);
+  throw new NyxError(code, pending.summary, { remedy });
 }
 
 function refuseKnown({ name }: JoiningNode, { nodes }: Readonly<ClusterState>): void {
@@ -97,7 +106,6 @@ async function filesOf(
 async function draftAdmission(host: AdmissionHost, newcomer: JoiningNode, requester: Submitter, replaces?: string) {
   if (replaces === undefined) refuseKnown(newcomer, host.state());
   else refuseUnlessReplaceable(replaces, host.state());
-  refuseChangedFiles(host.state());
   const revisions = host.revisions();
   const [current] = revisions;
   const keyFile = host.configuration()?.keyFile;
@@ -107,6 +115,8 @@ async function draftAdmission(host: AdmissionHost, newcomer: JoiningNode, reques
   const document = await (replaces === undefined
     ? host.queryWorker.ask(requester.by, 'withJoiningNode', () => [documents, newcomer])
     : host.queryWorker.ask(requester.by, 'withReplacedHost', () => [current.document, replaces, newcomer]));
+  if (document !== current.document) refusePendingSettings(host);
+  refuseChangedFiles(host.state());
   return { current, document, keyFile };
 }
 

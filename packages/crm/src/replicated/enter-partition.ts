@@ -144,7 +144,9 @@ function forgetReplacedHosts({ state, configuration }: ApplyContext, summaries: 
   }
 }
 
-function noteHosts({ state, environment, ring }: ApplyContext, { present, summaries }: PartitionEntry): void {
+function noteHosts({ state, environment, ring }: ApplyContext, { present, summaries, source }: PartitionEntry): void {
+  if (source.shared['self-fencing'] === 'true') state.startedWithSelfFencing = true;
+  else delete state.startedWithSelfFencing;
   for (const { name, id, incarnation } of present) {
     const node = nodeRecord(state, name, id);
     const {

@@ -105,6 +105,7 @@ export const RESOURCE_PHRASES = {
   'failed-on-successors': ({ resource, nodes }: With<'resource'> & { nodes: Names }) =>
     t`${resource} has failed on ${listed(nodes)}, and its failures there have not been cleared`,
   'no-other-node': () => t`there is no other node`,
+  'self-fencing-pending': () => t`self-fencing is not in effect until all nodes have restarted`,
   'no-usable-device': ({ node }: With<'node'>) => t`no usable fence device is configured for ${node}`,
   'promotion-undecided': ({ resource, nodes }: With<'resource'> & { nodes: Names }) =>
     t`the agent of ${resource} has set no promotion score on ${listed(nodes)}; some agents set it only when the promoted instance is gone`,

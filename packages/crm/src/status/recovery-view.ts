@@ -17,6 +17,7 @@ import { isNodeOnline, type NodeRecord, versionOf } from '../replicated/state/cl
 import { mayRunAt } from '../replicated/state/instance-queries.ts';
 import { isoTime } from '../replicated/state/writer.ts';
 import { messageOf } from '../reporting/catalog.ts';
+import { describeRemainingWait } from './stranded-volumes.ts';
 import type { StatusInput } from './view-input.ts';
 import { describeClusterWait, describeRecoveryRisk, resourcesAtRiskOn } from './waits.ts';
 
@@ -42,7 +43,11 @@ export function recoveryView(input: StatusInput, summaries: readonly Summary[]):
     risk:
       absent.length === 0
         ? null
-        : [describeRecoveryRisk(input, absent), ...unverifiedContacts(input, absent)].join(' '),
+        : [
+            describeRecoveryRisk(input, absent),
+            ...unverifiedContacts(input, absent),
+            ...describeRemainingWait(input, absent),
+          ].join(' '),
   };
 }
 

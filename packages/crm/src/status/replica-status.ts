@@ -59,6 +59,23 @@ const hasNoDisk = ({ disk }: ReplicaStatus): boolean => disk === 'Diskless' || d
 /** A replica also has no disk while DRBD starts or stops, but is then `StandAlone`. */
 const hasFailedDisk = (copy: ReplicaStatus): boolean => hasNoDisk(copy) && copy.connection !== 'StandAlone';
 
+/** A starting replica passes through states without a disk or a connection. Returns `null` if none is being probed or started. */
+export function replicaStartAdvice(input: StatusInput, resources: readonly string[]): string | null {
+  const { state } = input;
+  if (state.settled) return null;
+  const disks = disksOf(input).filter(({ resource }) => resources.includes(resource));
+  const starting = state.nodes.filter(isOnline).find(({ name: node, replicas }) =>
+    disks.some(({ primitive, name }) => {
+      const current = stateOf(state, primitive, node);
+      return current === 'starting' || (current === 'unknown' && !replicas.some((copy) => copy.name === name));
+    }),
+  );
+  return starting ? t`Wait until Nyx has started the replica on ${starting.name}.` : null;
+}
+
+export const connectionAdvice = (nodes: readonly string[]): string =>
+  t`If the replicas do not connect within a minute, repair the replication link between ${listedInFull(nodes)}.`;
+
 /** Returns why a volume with these replicas has no second usable one, and what restores it. */
 export function redundancyAdvice(copies: readonly ReplicaStatus[]): Pick<ProblemDraft, 'causes' | 'nextStep'> {
   const failed = copies.find(hasNoDisk);
@@ -70,6 +87,9 @@ export function redundancyAdvice(copies: readonly ReplicaStatus[]): Pick<Problem
       causes: [t`The resynchronization is paused at ${target.donePercent} %.`],
       nextStep: nextStepOf(t`Unless it waits for another volume, run on both nodes: drbdadm resume-sync all`),
     };
+  const nodes = [...new Set(copies.map(({ node }) => node))];
+  if (nodes.length > 1 && copies.every(({ connection }) => connection === 'Connecting'))
+    return { nextStep: nextStepOf(connectionAdvice(nodes)) };
   const isConnected = copies.length > 0 && copies.every(({ connection }) => connection === 'Connected');
   return {
     causes: [target && t`The resynchronization is at ${target.donePercent} %.`],

@@ -9,7 +9,8 @@ import { isOnline } from '../replicated/machines/node-machine.ts';
 import { type ConfiguredState, isGone, type NodeRecord } from '../replicated/state/cluster-state.ts';
 import { mayBePromotedAt } from '../replicated/state/instance-queries.ts';
 import { claimantOf } from '../replicated/state/overrides.ts';
-import { isVolumeManaged } from '../replicated/state/volume-standing.ts';
+import { isVolumeManaged, nodeAheadOf } from '../replicated/state/volume-standing.ts';
+import { connectionAdvice } from './replica-status.ts';
 import type { StatusInput } from './view-input.ts';
 
 type Cluster = Pick<StatusInput, 'state' | 'configuration'>;
@@ -61,13 +62,28 @@ export function recoveryAdviceIn({ state, configuration }: Cluster): (resource: 
     const [first] = own;
     if (!first) return null;
     const { node, peers } = first;
-    if (first.isDisconnected)
-      return t`If the replicas do not connect within a minute, repair the replication link between ${listedInFull([node, ...peers])}.`;
+    if (first.isDisconnected) return connectionAdvice([node, ...peers]);
     if (own.some(({ isUsable }) => !isUsable))
       return t`Start ${listedInFull(peers)}, because ${node} has no complete copy of the data.`;
     const volumes = own.filter((each) => each.node === node).map(({ disk }) => disk.resource);
     return t`Start ${listedInFull(peers)}, which may have newer data. As a last resort, if it is permanently lost and powered off, give up those writes with \`nyxctl recover --confirm=${peers.join(',')} --use-local-data=${volumes.join(',')}\` on ${node}.`;
   };
+}
+
+/** Announces the volumes that may still wait after an operator has confirmed that the `absent` nodes are off. */
+export function describeRemainingWait(input: StatusInput, absent: readonly NodeRecord[]): readonly string[] {
+  const { state, configuration, self, isCurrent } = input;
+  if (configuration === null) return [];
+  const volumes = replicatedDisks(configuration).flatMap((disk) => {
+    const holder = claimantOf(state, disk.resource) ?? nodeAheadOf(state, disk, self.name);
+    // Without a witness, a disk that boots alone cannot tell whether its peer has continued.
+    const mayWait = holder ? absent.some(({ name }) => name === holder) : !isCurrent && !configuration.witness;
+    return mayWait ? disk.resource : [];
+  });
+  if (volumes.length === 0) return [];
+  return [
+    t`Even after the confirmation, ${listedInFull(volumes)} may wait for newer data on an absent node. The status then shows how to give up that data with --use-local-data.`,
+  ];
 }
 
 /** Replaces the suggestion in an explanation of `resource`, because the scheduler does not know the states of the disks. */

@@ -143,6 +143,23 @@ describe('managers on real rings', () => {
     );
   });
 
+  it('a join changes nothing while the ring of a peer must restart first', async () => {
+    const bed = await started();
+    const alpha = bed.manager('alpha');
+    const pending = { code: 'NYX_CLUSTER_SETTINGS_PENDING', remedy: 'Restart nyxd on beta.' } as const;
+    bed.manager('beta').reportProblems('test', [{ ...pending, message: 'timing is pending', nodes: ['beta'] }]);
+    await reached(
+      () => alpha.status().verdict.problems.some(({ code }) => code === pending.code),
+      () => bed.describe(),
+    );
+    const joining = alpha.admit(
+      { name: 'gamma', addresses: ['10.1.0.3/24', '10.2.0.3/24'] },
+      { by: 'root', reason: '' },
+    );
+    await expect(joining).rejects.toMatchObject({ ...pending, remedy: expect.stringContaining(pending.remedy) });
+    expect(alpha.status().configuration.version).toBe(1);
+  });
+
   it('a node that shuts down gracefully moves its service first and is not fenced', async () => {
     const bed = await started();
     const { ended } = bed.manager('alpha');

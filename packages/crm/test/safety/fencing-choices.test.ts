@@ -117,7 +117,8 @@ describe('the nodes to fence', () => {
 const target = 'beta';
 const DISTRUSTED = { distrustReason: 'lied' };
 const NO_DEVICE = { fencing: '{ other: { agent: fence_lab, targets: [alpha] } }' };
-const SELF_FENCING = { ...NO_DEVICE, nodeCount: 3, more: 'watchdog: { timeout: 5s, self-fencing: true }' } as const;
+const UNRESTARTED = { ...NO_DEVICE, nodeCount: 3, more: 'watchdog: { timeout: 5s, self-fencing: true }' } as const;
+const SELF_FENCING = { ...UNRESTARTED, state: { startedWithSelfFencing: true } } as const;
 const tried = (...triedDevices: string[]): Situation => ({ beta: { fencing: fencing('retrying', { triedDevices }) } });
 
 it.each<[string, Situation, unknown]>([
@@ -145,6 +146,7 @@ it.each<[string, Situation, unknown]>([
   ['an unfencing and a power device', { beta: access('granting'), on: { 'web@beta': 'started' } }, ['bmc', 'pdu']],
   ['no device', NO_DEVICE, phrase('no-device', { target, awaitsWatchdog: false })],
   ['a promise', { ...NO_DEVICE, ...promisedBy(target) }, phrase('no-device', { target, awaitsWatchdog: true })],
+  ['self-fencing before its restart', UNRESTARTED, phrase('no-device', { target, awaitsWatchdog: false })],
   ['self-fencing', SELF_FENCING, phrase('no-device', { target, awaitsWatchdog: true })],
   [
     'self-fencing of a node that never joined',

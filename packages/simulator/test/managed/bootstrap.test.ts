@@ -15,7 +15,7 @@ describe('cluster bootstrap', () => {
       expect(status.manager.reason).toContain('on node-1');
       expect(status.manager.reason).toContain('on node-2');
       expect(status.configuration.version).toBe(0);
-      expect(cluster.warnings(name)).toContain('NYX_CLUSTER_FILES_DISAGREE');
+      expect(status.verdict.problems.map(({ code }) => code)).toEqual(['NYX_CLUSTER_FILES_DISAGREE']);
     }
   });
 

@@ -115,6 +115,62 @@ describe('the configuration', () => {
     expect(cluster.warnings('node-1')).not.toContain('NYX_CLUSTER_DIVERGED');
   });
 
+  /** Cuts the power of node-1 while its disk has the change only as a proposal, and recovers node-2 without it. */
+  function overruleProposal(cluster: Scene): void {
+    cluster.kill('node-1');
+    expect(cluster.onDisk('node-1')?.proposals).toHaveLength(1);
+    cluster.boot('node-2');
+    cluster.runFor(20_000);
+    expect(cluster.ask('node-2', { type: 'recover', confirm: ['node-1'] }).refusal).toBeUndefined();
+    cluster.boot('node-1');
+    cluster.runUntil(() => cluster.core('node-2').status().nodes[0]?.state === 'online');
+    cluster.settle();
+    expect(cluster.core('node-1').configurationDocument().version).toBe(1);
+  }
+
+  it('is saved as diverged if a recovery discards a change that was acknowledged just before a power cut', () => {
+    const cluster = Scene.started({ isUnjudged: true });
+    cluster.lose('node-2');
+    const request = cluster.submit('node-1', configure);
+    while (request.answer === null) cluster.cluster.queue.runNext(Number.POSITIVE_INFINITY);
+    expect(request.answer).toHaveProperty('acceptance');
+    overruleProposal(cluster);
+    expect(cluster.diverged).toMatchObject([{ document: changed }]);
+    expect(cluster.warnings('node-2')).toContain('NYX_CLUSTER_DIVERGED');
+  });
+
+  it('is not saved as diverged if a recovery discards a change that cannot have been acknowledged', () => {
+    const cluster = Scene.started();
+    cluster.host('node-2').disk.hungUntilMs = cluster.nowMs + 2000;
+    cluster.submit('node-1', configure);
+    cluster.runFor(1000);
+    cluster.kill('node-2');
+    overruleProposal(cluster);
+    expect(cluster.diverged).toEqual([]);
+  });
+
+  it('promises a takeover by self-fencing only after the restart that puts it into effect', () => {
+    const withoutDevices = document('', 3).replace(/fencing:(\n {2}.*)+/, 'fencing: {}');
+    const selfFencing = `${withoutDevices}watchdog: { self-fencing: true }\n`;
+    const cluster = Scene.started({ nodeCount: 3, watchdogTimeoutMs: 5000 });
+    const status = () => cluster.core('node-1').status();
+    expect(cluster.ask('node-1', { ...configure, document: selfFencing }).refusal).toBeUndefined();
+    const pending = { code: 'NYX_CLUSTER_SETTINGS_PENDING', message: 'pending', remedy: 'Restart.', nodes: ['node-1'] };
+    cluster.host('node-1').manager?.take({ type: 'problems', source: 'settings', problems: [pending] });
+    cluster.runFor(5000);
+    expect(status()).toMatchObject({
+      services: [{ takeoverNode: null }],
+      verdict: { state: 'no-redundancy', problems: [{ code: pending.code }] },
+    });
+    for (const host of cluster.cluster.hosts) {
+      cluster.kill(host.name);
+      host.document = selfFencing;
+    }
+    cluster.boot();
+    cluster.settle();
+    cluster.runUntil(() => Boolean(status().services[0]?.takeoverNode));
+  });
+
   it('is not changed while a member cannot write to its disk, and resources keep running', () => {
     const cluster = Scene.started();
     cluster.host('node-2').disk.condition = 'full';

@@ -203,3 +203,18 @@ describe('while the agent waits for the device', () => {
     scene.expectRejoin();
   });
 });
+
+it('advises the command only while the fence device works', () => {
+  let deviceWorks = true;
+  const scene = Scene.started({ deviceWorks: () => deviceWorks });
+  const problems = () => JSON.stringify(scene.core('node-2').status().verdict.problems);
+  const isFailing = () => scene.core('node-2').state.devices['power-1']?.state === 'failing';
+  scene.lose('node-1');
+  deviceWorks = false;
+  scene.runUntil(isFailing, 300_000);
+  expect(problems()).toContain('Make sure that node-1 is powered on');
+  expect(problems()).not.toContain('power-on');
+  deviceWorks = true;
+  scene.runUntil(() => !isFailing());
+  expect(problems()).toContain('nyxctl node power-on node-1');
+});

@@ -33,6 +33,7 @@ it.each<[string, Parameters<typeof statusWith>, RegExp]>([
     ['Diskless', { connection: 'Connecting' }, { connection: 'StandAlone' }],
     /replace the disk on node-2/,
   ],
+  ['a replica that is still connecting', ['Outdated', { connection: 'Connecting' }], /not connect within a minute/],
   ['a first finding', ['UpToDate', { differingKib: 4, verifying: true }], /until the verification has ended/],
   ['differing blocks', ['UpToDate', { differingKib: 4 }], /cannot tell.*Back up.*invalidate.*move data.*invalidate/],
 ])('%s has its own advice', (_, reports, advice) => {
@@ -55,7 +56,7 @@ it('differing blocks do not prevent a failover', () => {
   });
 });
 
-it('a replica that has not connected yet during its start is no split brain', () => {
+it('a replica that has not connected yet during its start is no split brain, and needs no operator', () => {
   const run = new ReferenceCluster('bmc', 'node-1');
   run.ask({ type: 'standby', nodes: [run.idle.name], stopServices: false });
   run.runFor(5000);
@@ -67,6 +68,7 @@ it('a replica that has not connected yet during its start is no split brain', ()
   const status = run.active.manager?.core.status();
   expect(status?.replicas.at(-1)?.connection).toBe('StandAlone');
   expect(status?.verdict.problems.map(({ code }) => code)).not.toContain('NYX_CLUSTER_DATA_PARTED');
+  expect(JSON.stringify(status?.verdict.problems)).toContain('Wait until Nyx has started the replica on node-2');
 });
 
 it('a node that boots alone does not show the replicas as they were before the power failure', () => {
@@ -78,4 +80,18 @@ it('a node that boots alone does not show the replicas as they were before the p
   cluster.boot(idle);
   run.runFor(10_000);
   expect(idle.manager?.core.status().replicas).toEqual([]);
+});
+
+it.each([
+  ['announces the last resort after a power failure', null, true],
+  ['announces no last resort to the node with the claim', 'node-1', false],
+])('the preview of a recovery %s', (_, inStandby, isAnnounced) => {
+  const run = new ReferenceCluster('bmc', 'node-1');
+  const { cluster, idle } = run;
+  if (inStandby) run.ask({ type: 'standby', nodes: [inStandby], stopServices: false });
+  run.runFor(10_000);
+  for (const host of cluster.hosts) cluster.cutPower(host, 'power failure');
+  cluster.boot(idle);
+  run.runFor(10_000);
+  expect(idle.manager?.core.recovery().risk?.includes('--use-local-data')).toBe(isAnnounced);
 });

@@ -8,7 +8,12 @@ import { hasDeadline, isLeaving, isOnline } from '../../replicated/machines/node
 import type { Fencing } from '../../replicated/messages/fencing-messages.ts';
 import { hasAccess, isFabricDevice, mayUnfenceItself } from '../../replicated/rules/access.ts';
 import { restartsInPlace } from '../../replicated/rules/safety.ts';
-import { type ClusterState, type ConfiguredState, findNode } from '../../replicated/state/cluster-state.ts';
+import {
+  type ClusterState,
+  type ConfiguredState,
+  findNode,
+  hasSelfFencing,
+} from '../../replicated/state/cluster-state.ts';
 import {
   failoverTestOf,
   fencingOf,
@@ -149,7 +154,7 @@ export function levelsToTry(view: TargetView, target: string): Levels | Phrase {
     // A node that never joined was not seen to stop responding, so the time of its watchdog reset is unknown.
     const awaitsWatchdog =
       selfFencingMs(view.state, target) !== null ||
-      (view.configuration.watchdog?.selfFencing === true && !findNode(view.state, target)?.hasMissedDeadline);
+      (hasSelfFencing(view) && !findNode(view.state, target)?.hasMissedDeadline);
     return phrase('no-device', { target, awaitsWatchdog });
   }
   return otherMembers(view, target).length === 0 ? phrase('no-runner', { target }) : [device, ...others];

@@ -309,6 +309,8 @@ export const ClusterState = Type.Object({
   /** Oldest first. They are committed in order. */
   proposals: Type.Array(Proposal),
   divergences: Type.Array(DivergenceRecord),
+  /** Present if the members have read `watchdog.self-fencing` from their files. A member that differs is refused. */
+  startedWithSelfFencing: Type.Optional(Flag),
   nodes: Type.Array(NodeRecord),
   /**
    * Former members that were removed from the configuration. One may return with its old files and act as the last
@@ -485,3 +487,7 @@ export const awaitsManager = ({ nodes }: ClusterState): boolean =>
 /** Whether the node has announced a restart during which its resources keep running. That needs fencing. */
 export const isRestartingInPlace = ({ backByMs }: NodeRecord, hasFencing: boolean, clusterMs: number): boolean =>
   hasFencing && backByMs > clusterMs;
+
+/** Whether `watchdog.self-fencing` without a witness is configured and in effect, which takes a restart of all nodes. */
+export const hasSelfFencing = ({ state, configuration }: ConfiguredState): boolean =>
+  configuration.watchdog?.selfFencing === true && state.startedWithSelfFencing === true;

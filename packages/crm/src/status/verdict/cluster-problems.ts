@@ -39,8 +39,10 @@ export function clusterProblems(facts: HealthFacts): readonly ProblemDraft[] {
   const unfenced = warned.flatMap(({ kind, nodes = [] }) => (kind === 'fencing' ? nodes : []));
   // The absent nodes are the cause of lost quorum, and a failing device is the cause of failed fencing.
   const nodes = membership.length > 0 ? [] : facts.status.nodes.filter(({ name }) => !unfenced.includes(name));
-  const isRepeated = ({ kind, nodes: targets }: ProblemDraft): boolean =>
-    kind === 'quorum' || (kind === 'device' && unfenced.some((name) => targets?.includes(name)));
+  const isRepeated = ({ kind, code, nodes: targets }: ProblemDraft): boolean =>
+    kind === 'quorum' ||
+    (code !== undefined && code === membership[0]?.code) ||
+    (kind === 'device' && unfenced.some((name) => targets?.includes(name)));
   // Devices that share a management network fail with the same error as the fencing, so theirs is shown on request.
   const fencingErrors = warned.flatMap(({ kind, error }) => (kind === 'fencing' && error) || []);
   const withoutRepeatedError = (problem: ProblemDraft): ProblemDraft => {
@@ -74,9 +76,19 @@ function membershipProblems(facts: HealthFacts, warned: readonly ProblemDraft[])
   const services = facts.services.map(({ id }) => id);
   const own = { kind: 'manager', identity: [manager.state], state: 'unknown', nodes: [seenBy], services } as const;
   if (manager.state === 'refused') {
-    const nextStep = warned[0]?.nextStep ?? nextStepOf(t`Check the log on ${seenBy}: journalctl -u nyxd -n 20`);
+    const refusal = warned.find(({ code }) => code === facts.refusalCode);
+    const nextStep = refusal?.nextStep ?? nextStepOf(t`Check the log on ${seenBy}: journalctl -u nyxd -n 20`);
     const summary = t`${seenBy} cannot join the cluster.`;
-    return [{ ...own, severity: 'critical', summary, causes: [manager.reason], nextStep }];
+    return [
+      {
+        ...own,
+        ...(refusal?.code && { code: refusal.code }),
+        severity: 'critical',
+        summary,
+        causes: [manager.reason],
+        nextStep,
+      },
+    ];
   }
   if (wait || !quorum.quorate) {
     const remedy = wait?.nextStep?.text ?? t`Start or reconnect the missing nodes.`;

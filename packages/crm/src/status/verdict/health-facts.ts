@@ -4,6 +4,7 @@ import {
   allowsRetry,
   type ClusterConfiguration,
   devicesFor,
+  fencingLevelOf,
   floatingAddresses,
   placedPrimitives,
   primitiveOf,
@@ -23,13 +24,14 @@ import { type LinkOutage, linkOutages } from '../../replicated/reporting/link-ou
 import { may } from '../../replicated/rules/authority.ts';
 import { powerOnDevice } from '../../replicated/rules/power-on.ts';
 import { canResetItself } from '../../replicated/rules/self-reset.ts';
-import { findNode } from '../../replicated/state/cluster-state.ts';
+import { type ConfiguredState, findNode } from '../../replicated/state/cluster-state.ts';
 import { listFailures } from '../../replicated/state/failures.ts';
 import type { StoredAcknowledgment } from '../../replicated/state/incidents.ts';
 import { findInstance } from '../../replicated/state/instance.ts';
 import { probeResultOf } from '../../replicated/state/probe-results.ts';
 import { clusterModel } from '../../scheduling/cluster-model.ts';
 import { attemptFor, countdownFor } from '../countdowns.ts';
+import { replicaStartAdvice } from '../replica-status.ts';
 import { recoveryAdviceIn } from '../stranded-volumes.ts';
 import { currentTakeovers, type TakeoverOutlook } from '../takeover-outlook.ts';
 import type { StatusInput } from '../view-input.ts';
@@ -66,6 +68,8 @@ export interface HealthFacts {
   /** Whether this node continues alone because of `nyxctl recover`. */
   readonly isRecovered: boolean;
   readonly hasPeerWon: boolean;
+  /** The code with which the members have refused this node. */
+  readonly refusalCode: string | undefined;
   /** Returns the nodes on which a primitive has a failure, which a cleanup would clear. */
   readonly failedOn: (resource: string) => readonly string[];
   /** Whether a primitive has failed on the node, and has not been stopped since. */
@@ -80,6 +84,8 @@ export interface HealthFacts {
   readonly allowsRetry: (resource: string) => boolean;
   /** Returns the advice for a resource that waits for the DRBD data of an absent node. */
   readonly recoveryAdviceFor: (resource: string) => string | null;
+  /** Returns the advice to wait if Nyx is starting a replica of one of these volumes. */
+  readonly replicaStartOf: (resources: readonly string[]) => string | null;
   readonly standbyRequestOf: (node: string) => Pick<Override, 'by' | 'reason' | 'at'> | undefined;
   /** The floating address of each primitive that has one. */
   readonly addresses: ReadonlyMap<string, string>;
@@ -99,11 +105,18 @@ function untilProbed(assessment: ResourceAssessment): ResourceAssessment {
   return awaitsProbe ? { ...assessment, health: { is: 'maintenance', lastSeenOn: nodes } } : assessment;
 }
 
+/** The command is also accepted with a failing device, which the operator may just have repaired. */
+function hasWorkingPowerOn(view: ConfiguredState, node: string): boolean {
+  const device = powerOnDevice(view, node);
+  if ('code' in device) return false;
+  return fencingLevelOf(view.configuration, device).every(({ id }) => view.state.devices[id]?.state !== 'failing');
+}
+
 function permissionsOf({ state, configuration, partitionRole, isCurrent }: StatusInput, status: HealthFacts['status']) {
   const view = configuration && isCurrent && !status.observing ? { state, configuration, partitionRole } : null;
   return {
     isPermitted: (intent: 'commit' | 'fence') => view !== null && may(view, intent),
-    canPowerOn: (node: string) => view !== null && may(view, 'commit') && !('code' in powerOnDevice(view, node)),
+    canPowerOn: (node: string) => view !== null && may(view, 'commit') && hasWorkingPowerOn(view, node),
     canFence: (node: string) =>
       view?.configuration.fencing.enabled === true &&
       (devicesFor(view.configuration, node).length > 0 || canResetItself(state, configuration, node)),
@@ -157,6 +170,7 @@ export function collectHealthFacts(input: StatusInput, status: HealthFacts['stat
     failedOn: (id) => [...new Set(byResource.get(id)?.map(({ node }) => node))].sort(),
     isFailed: (id, node) => findInstance(state, id, node)?.state === 'failed',
     hasPeerWon: hasPeerWon(input),
+    refusalCode: input.agreement?.refused.find(({ name }) => name === input.self.name)?.code,
     isAnswering: (service) => probeResultOf(state, service) === 'answered',
     probeProblems: view ? probeProblems(view, assessments) : [],
     countdownFor: (node) => countdownFor(input, node),
@@ -166,6 +180,7 @@ export function collectHealthFacts(input: StatusInput, status: HealthFacts['stat
       return !own || allowsRetry(configuration, own);
     },
     recoveryAdviceFor: recoveryAdviceIn(input),
+    replicaStartOf: (resources) => replicaStartAdvice(input, resources),
     absenceOf: (node) => seqAt(state, `node ${node}`),
     addresses: new Map(
       (configuration ? floatingAddresses(configuration) : []).map(({ resource, address }) => [resource, address]),

@@ -4,7 +4,7 @@ import type { HealthState, NextStep } from '@nyx/contract';
 import { nextStepOf, type ProblemDraft, worstState } from '@nyx/contract/problems';
 import { joinSentences, listed, listedInFull, type NyxErrorCode, t, withPeriod } from '@nyx/foundation';
 import { hasFailedToStart, type ResourceAssessment } from '../../health/services.ts';
-import { renderPhrase } from '../../reporting/phrases.ts';
+import { hasCode, renderPhrase } from '../../reporting/phrases.ts';
 import {
   describeOutageCause,
   type GapCause,
@@ -207,6 +207,8 @@ function causeOfGap(facts: HealthFacts, problems: readonly ProblemDraft[], gap: 
       includesAll(problem.services ?? [], services) || peers.every(({ name }) => problem.nodes?.includes(name));
     return problems.find((each) => (each.state === 'maintenance' || each.state === 'no-redundancy') && coversAll(each));
   }
+  if (hasCode(gap.why, ['self-fencing-pending']))
+    return problems.find(({ code }) => code === ('NYX_CLUSTER_SETTINGS_PENDING' satisfies NyxErrorCode));
   if (cause === 'handler')
     return problems.find(
       ({ code, nodes }) =>
@@ -270,7 +272,9 @@ export function withGaps(facts: HealthFacts, problems: readonly ProblemDraft[]):
 }
 
 /** Such a gap is a problem of its own only while the volume has no promotion claim. */
-function replicaGapAdvice({ status }: HealthFacts, { resources, why }: RecordedGap) {
+function replicaGapAdvice({ status, replicaStartOf }: HealthFacts, { resources, why }: RecordedGap) {
+  const wait = replicaStartOf(resources);
+  if (wait) return { nextStep: nextStepOf(wait) };
   const { causes = [], nextStep } = redundancyAdvice(
     status.replicas.filter(({ resource }) => resources.includes(resource)),
   );

@@ -67,12 +67,15 @@ const OVERRIDE_PROBLEMS: Record<Override['kind'], (facts: HealthFacts, override:
       nodes: node === null ? [] : [node],
     };
   },
-  promotion({ servicesWith, status, recoveryAdviceFor }, { node, resource, at }) {
+  promotion({ servicesWith, status, recoveryAdviceFor, replicaStartOf }, { node, resource, at }) {
     const copies = status.replicas.filter((copy) => copy.resource === resource);
     const isRunning = copies.some((copy) => copy.node === node);
     // `--use-local-data` takes the claim before it forces the disk.
     const isUnforced = copies.some((copy) => copy.node === node && copy.disk === 'Outdated');
-    const recovery = recoveryAdviceFor(resource ?? '') ?? (isRunning ? null : t`Start the replica on ${node ?? ''}.`);
+    const recovery =
+      recoveryAdviceFor(resource ?? '') ??
+      replicaStartOf([resource ?? '']) ??
+      (isRunning ? null : t`Start the replica on ${node ?? ''}.`);
     return {
       kind: 'data',
       identity: [resource, at],
