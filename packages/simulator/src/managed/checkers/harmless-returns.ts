@@ -128,7 +128,7 @@ function isAtRest({ answers, agents, manager, hasTakenPart }: ManagedHost): bool
 }
 
 /** True if every resource is sticky, and no setting can give it a reason to use one more node. */
-function staysInPlace({ configuration }: ManagerCore): boolean {
+function staysInPlace({ configuration, state }: ManagerCore): boolean {
   if (!configuration) return false;
   const { constraints, nodes, placement } = configuration;
   const locations = constraints.filter((each) => each.kind === 'location');
@@ -143,6 +143,8 @@ function staysInPlace({ configuration }: ManagerCore): boolean {
       ({ meta, clone }) => meta.stickiness > 0 && (!clone || (clone.interleave && !clone.unique)),
     ) &&
     locations.every(isImpartial) &&
+    // A ban by an agent is a location constraint that is kept outside the configuration.
+    state.agentAttributes.every(({ scope }) => scope !== 'ban') &&
     constraints.every((each) => each.kind !== 'colocation' || each.score >= 1_000_000)
   );
 }

@@ -91,6 +91,11 @@ export class WorldHistory implements ManagedChecker {
     this.instance(host, resource).changedMs = this.#nowMs;
   }
 
+  /** A reset leaves the host powered at every look. */
+  onReset(): void {
+    this.#disturbedMs = this.#nowMs;
+  }
+
   onPromoted(host: ManagedHost, resource: string): void {
     this.onActive(host, resource);
   }
