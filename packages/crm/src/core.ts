@@ -29,6 +29,7 @@ export { cachingEnvironment } from './environment.ts';
 export { clusterHistory } from './history/cluster-history.ts';
 export { decodeMessage, encodeManagerMessage, sendingError } from './io/codec.ts';
 export { withWrite } from './io/disk-writer.ts';
+export { fullDisk } from './io/host-problems.ts';
 export { MANAGER_GROUP } from './io/ring-session.ts';
 export { ManagerCore } from './manager-core.ts';
 export { AlertQueue } from './member/alerts/alert-queue.ts';

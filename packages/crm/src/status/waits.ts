@@ -245,7 +245,7 @@ export function waitWarnings(input: StatusInput): DetailedWarning[] {
       const peer = namesOf(absent);
       return awaited(
         t`Check the services on ${peer}, and repair the links to it. If ${peer} is off, start it. If it is destroyed, see "Recover a node that cannot win" in the witness guide.`,
-        t`Check the services on ${peer}, and repair the links to it.`,
+        t`Check the services on ${peer}, and repair the links to it. If Nyx is not running there, start it.`,
       );
     }
     const { defeat, health } = input.witness;

@@ -1,7 +1,7 @@
 /** The problems of the verdict that have a code: those that the nodes report, and those that follow from the state. */
 
 import { deviceDefects, devicesFor, unfencingDevices, unsafeRequirements, withoutNumber } from '@nyx/config';
-import type { ResourceStatus, Warning } from '@nyx/contract';
+import type { NextStep, ResourceStatus, Warning } from '@nyx/contract';
 import { type DetailedWarning, nextStepOf } from '@nyx/contract/problems';
 import { joinSentences, listed, listedInFull, t, translated } from '@nyx/foundation';
 import { volumesNeedingPacemaker } from '../health/pacemaker-handlers.ts';
@@ -48,7 +48,7 @@ export function warningsOf(input: StatusInput, resources: readonly ResourceStatu
     ...requirementWarnings(input),
     ...replicaWarnings(input),
     ...handlerWarnings(input),
-    ...activityWarnings(resources),
+    ...activityWarnings(input, resources),
     ...launchWarnings(input),
     ...banWarnings(input),
     ...standbyWarnings(input),
@@ -151,18 +151,30 @@ function unfencingWarnings({ state, configuration }: StatusInput): Warning[] {
   });
 }
 
-function deviceRemedy(
+function deviceStep(
   id: string,
   { distrustReason, misreportedNodes, failsDespiteChecks, failedTestFor }: DeviceRecord,
-): string {
+): NextStep {
+  const test = { type: 'test-fencing' } as const;
+  const cleanup = { type: 'cleanup' } as const;
   if (misreportedNodes?.length)
-    return t`Check which machine the device really controls (address, plug or port) and correct its settings. Nyx checks it every minute; to check it now, run: nyxctl fence-device test ${id}`;
+    return nextStepOf(
+      t`Check which machine the device really controls (address, plug or port) and correct its settings. Nyx checks it every minute; to check it now, run: nyxctl fence-device test ${id}`,
+      test,
+    );
   if (distrustReason)
-    return t`Check which machine the device really controls (address, plug or port) and correct its settings, then run: nyxctl cleanup`;
+    return nextStepOf(
+      t`Check which machine the device really controls (address, plug or port) and correct its settings, then run: nyxctl cleanup`,
+      cleanup,
+    );
   if (failsDespiteChecks)
-    return t`Status checks of the fence device do not detect this failure. Make sure that the device's login account is allowed to control power, then run: nyxctl cleanup`;
-  if (failedTestFor?.length) return t`Repair the fence device, then run: nyxctl fence-device test ${id}`;
-  return t`Repair the fence device. Nyx checks it every minute.`;
+    return nextStepOf(
+      t`Status checks of the fence device do not detect this failure. Make sure that the device's login account is allowed to control power, then run: nyxctl cleanup`,
+      cleanup,
+    );
+  if (failedTestFor?.length)
+    return nextStepOf(t`Repair the fence device, then run: nyxctl fence-device test ${id}`, test);
+  return nextStepOf(t`Repair the fence device. Nyx checks it every minute.`, test);
 }
 
 const fenceAddExample = (node: string): string =>
@@ -200,10 +212,9 @@ function fencingWarnings(input: StatusInput): DetailedWarning[] {
     const summary = record.distrustReason
       ? t`fence device ${device.id} is no longer trusted`
       : t`fence device ${device.id} is not working`;
-    const remedy = deviceRemedy(device.id, record);
-    const nextStep = nextStepOf(remedy, { type: 'test-fencing' });
+    const nextStep = deviceStep(device.id, record);
     warnings.push({
-      ...warning('NYX_CLUSTER_FENCING_FAILS', `${summary}: ${renderPhrase(error)}`, remedy),
+      ...warning('NYX_CLUSTER_FENCING_FAILS', `${summary}: ${renderPhrase(error)}`, nextStep.text),
       problem: { summary, error: renderPhrase(error), nextStep, nodes: device.targets },
     });
   }
@@ -229,7 +240,7 @@ const failedFencingWarnings = (input: StatusInput): DetailedWarning[] =>
       summary: t`Failover is blocked: ${target} could not be fenced.`,
       ...(hasDevice ? { error } : { causes: [error] }),
       nextStep: nextStepOf(
-        t`Make sure that ${target} is powered off, or data can be destroyed. That interrupts its services. Then run: nyxctl recover`,
+        t`Make sure that ${target} is powered off, or data can be destroyed. That interrupts its services. If failover stays blocked, run: nyxctl recover`,
         { type: 'recover', node: target },
       ),
       details: [remedy],
@@ -328,22 +339,24 @@ const launchWarnings = ({ state, configuration }: StatusInput): Warning[] =>
     .filter(({ node }) => !findNode(state, node)?.launchError)
     .map((instance) => warning('NYX_CLUSTER_LAUNCH_FAILED', describeLaunchFailure(instance)));
 
-const banWarnings = ({ state }: StatusInput): Warning[] =>
-  bansIn(state.agentAttributes).map(({ node, resource }) =>
-    warning(
-      'NYX_CLUSTER_RESOURCE_BANNED',
-      t`${resource} was banned from ${node} with crm_resource --ban, by an operator or by its resource agent`,
-      t`If the agent set the ban, first fix the error that it logged on ${node}. Then run: nyxctl cleanup ${resource}`,
-    ),
-  );
+const banWarnings = ({ state }: StatusInput): DetailedWarning[] =>
+  bansIn(state.agentAttributes).map(({ node, resource }) => {
+    const message = t`${resource} was banned from ${node} with crm_resource --ban, by an operator or by its resource agent`;
+    const remedy = t`If the agent set the ban, first fix the error that it logged on ${node}. Then run: nyxctl cleanup ${resource} --node ${node}`;
+    const nextStep = nextStepOf(remedy, { type: 'cleanup', resource, node });
+    return { ...warning('NYX_CLUSTER_RESOURCE_BANNED', message, remedy), problem: { nextStep, nodes: [node] } };
+  });
 
-function activityWarnings(resources: readonly ResourceStatus[]): Warning[] {
-  return resources.flatMap(({ id, activeOn, instances }) =>
-    activeOn.length < 2 || instances !== null
-      ? []
-      : [warning('NYX_CLUSTER_MULTIPLY_ACTIVE', t`${id} is active on ${listed(activeOn)} at the same time`)],
-  );
-}
+const activityWarnings = ({ state }: StatusInput, resources: readonly ResourceStatus[]): DetailedWarning[] =>
+  resources.flatMap(({ id, group, activeOn, instances }): DetailedWarning[] => {
+    if (activeOn.length < 2 || instances !== null) return [];
+    const base = warning('NYX_CLUSTER_MULTIPLY_ACTIVE', t`${id} is active on ${listed(activeOn)} at the same time`);
+    if (!findBlocked(state, id)) return [base];
+    // All members of a group must remain on the same node.
+    const resource = group ?? id;
+    const remedy = t`Choose the node that keeps ${resource}, and stop it manually on the other nodes, which interrupts its clients there. Check its data, then run: nyxctl cleanup ${resource}`;
+    return [{ ...base, remedy, problem: { nextStep: nextStepOf(remedy, { type: 'cleanup', resource }) } }];
+  });
 
 /** Warns about retired resources that may still be running, because the resource list shows them like configured ones. */
 function removalWarnings({ state }: StatusInput): Warning[] {

@@ -94,7 +94,7 @@ describe('a failure', () => {
       nodes: [{ state: 'standby', standby: false }, { state: 'online' }],
     });
     expect(codedProblems(cluster.core('node-2').status())).toMatchObject([
-      { code: 'NYX_CLUSTER_STANDBY_ON_FAIL', remedy: expect.stringContaining('cleanup --node node-1') },
+      { code: 'NYX_CLUSTER_STANDBY_ON_FAIL', remedy: expect.stringMatching(/cleanup \w+ --node node-1$/) },
     ]);
     cluster.ask('node-2', { type: 'cleanup', resource: null, node: 'node-1' });
     cluster.settle();

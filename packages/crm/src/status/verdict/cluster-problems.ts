@@ -193,7 +193,7 @@ function nodeProblems(facts: HealthFacts, node: NodeStatus): readonly ProblemDra
         t`If ${name} is off, fix the cause and run: nyxctl node power-on ${name}. If it has booted, check its network and run there: systemctl start nyxd`,
         { type: 'power-on', node: name },
       );
-      return [{ ...about, summary, nextStep: facts.canPowerOn(name) ? powerOn : start }];
+      return [{ ...about, summary, nextStep: facts.canPowerOn(name) && facts.canStoreCommands ? powerOn : start }];
     }
     case 'left':
       return [{ ...about, summary: t`${name} has left the cluster.`, nextStep: start }];

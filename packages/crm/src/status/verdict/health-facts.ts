@@ -18,10 +18,12 @@ import type { DetailedWarning, ProblemDraft } from '@nyx/contract/problems';
 import { inEnglish } from '@nyx/foundation';
 import { routineProbing } from '../../health/routine-work.ts';
 import { assessResources, type ResourceAssessment } from '../../health/services.ts';
+import { unmanagedRefusal } from '../../replicated/apply/commands/overrides.ts';
 import type { NodeCondition } from '../../replicated/machines/node-machine.ts';
 import { seqAt } from '../../replicated/reporting/journal.ts';
 import { type LinkOutage, linkOutages } from '../../replicated/reporting/link-outages.ts';
 import { may } from '../../replicated/rules/authority.ts';
+import { isDurable } from '../../replicated/rules/durability.ts';
 import { powerOnDevice } from '../../replicated/rules/power-on.ts';
 import { canResetItself } from '../../replicated/rules/self-reset.ts';
 import { type ConfiguredState, findNode } from '../../replicated/state/cluster-state.ts';
@@ -64,6 +66,10 @@ export interface HealthFacts {
   readonly canPowerOn: (node: string) => boolean;
   readonly canFence: (node: string) => boolean;
   readonly hasDiskError: (node: string) => boolean;
+  /** Whether any part of the resource is unmanaged or in maintenance mode, so that a restart is refused. */
+  readonly isUnmanaged: (resource: string) => boolean;
+  /** Whether enough members can write a command to disk. */
+  readonly canStoreCommands: boolean;
   readonly isPermitted: (intent: 'commit' | 'fence') => boolean;
   /** Whether this node continues alone because of `nyxctl recover`. */
   readonly isRecovered: boolean;
@@ -120,9 +126,15 @@ function permissionsOf({ state, configuration, partitionRole, isCurrent }: Statu
     canFence: (node: string) =>
       view?.configuration.fencing.enabled === true &&
       (devicesFor(view.configuration, node).length > 0 || canResetItself(state, configuration, node)),
+    isUnmanaged: (resource: string) => view !== null && unmanagedRefusal(state, view.configuration, resource) !== null,
     hasDiskError: (node: string) => Boolean(findNode(state, node)?.diskError),
   };
 }
+
+const canStoreCommands = ({ state, configuration, members, isRecovered }: StatusInput): boolean =>
+  isDurable(configuration, Boolean(isRecovered), {
+    disks: members.filter((name) => !findNode(state, name)?.diskError),
+  });
 
 export function collectHealthFacts(input: StatusInput, status: HealthFacts['status']): HealthFacts {
   const { state, configuration, epochMs, clusterMs, isCurrent, partitionRole, inGracePeriod = [] } = input;
@@ -167,6 +179,7 @@ export function collectHealthFacts(input: StatusInput, status: HealthFacts['stat
     conditionOf: (node) => findNode(state, node)?.condition,
     ...permissionsOf(input, status),
     isRecovered: Boolean(input.isRecovered),
+    canStoreCommands: canStoreCommands(input),
     failedOn: (id) => [...new Set(byResource.get(id)?.map(({ node }) => node))].sort(),
     isFailed: (id, node) => findInstance(state, id, node)?.state === 'failed',
     hasPeerWon: hasPeerWon(input),

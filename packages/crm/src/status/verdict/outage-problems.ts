@@ -151,26 +151,27 @@ function repairStep(facts: HealthFacts, top: string, resource: string): NextStep
   return { text: joinSentences([...outlook, ...setting, caution, text]), action };
 }
 
+function unansweredStep(
+  { status, isUnmanaged }: HealthFacts,
+  resource: string,
+  { node, isUnmonitored, isSinceStart }: Extract<OutageCause, { type: 'unanswered' }>,
+): NextStep | null {
+  if (isUnmonitored) return nextStepOf(t`Repair the service by hand, or end maintenance mode.`);
+  if (!status.settled) return null;
+  if (isUnmanaged(resource)) return nextStepOf(t`Repair the service by hand, or let Nyx manage all of it again.`);
+  const text = isSinceStart
+    ? t`The service has not answered since it was started. Check its logs and its configuration on ${node}. After the repair, restart it, which interrupts any client that it serves: nyxctl restart ${resource}`
+    : t`Check the service and its probe address. A restart interrupts any client that it still serves. To restart it, run: nyxctl restart ${resource}`;
+  return nextStepOf(text, { type: 'restart', resource });
+}
+
 function outageStep(facts: HealthFacts, resource: string, cause: OutageCause | null): NextStep | null {
   const { status, attemptFor } = facts;
   const recovery = facts.recoveryAdviceFor(resource);
   if (recovery) return nextStepOf(recovery);
   if (cause?.type === 'replica-frozen') return nextStepOf(renderPhrase(cause.remedy));
   if (cause?.type === 'unreachable') return nextStepOf(t`Repair the network of ${cause.node}.`);
-  if (cause?.type === 'unanswered' && cause.isSinceStart && !cause.isUnmonitored && status.settled)
-    return nextStepOf(
-      t`The service has not answered since it was started. Check its logs and its configuration on ${cause.node}.`,
-    );
-  if (cause?.type === 'unanswered' && cause.isUnmonitored)
-    return nextStepOf(t`Repair the service by hand, or end maintenance mode.`);
-  if (cause?.type === 'unanswered' && status.settled)
-    return nextStepOf(
-      t`Check the service and its probe address. A restart interrupts any client that it still serves. To restart it, run: nyxctl restart ${resource}`,
-      {
-        type: 'restart',
-        resource,
-      },
-    );
+  if (cause?.type === 'unanswered') return unansweredStep(facts, resource, cause);
   if (cause?.type === 'restarting')
     return nextStepOf(t`If it does not finish, check on ${cause.node}: systemctl list-jobs`);
   if (cause?.type === 'failed' && (status.settled || attemptFor(resource)))

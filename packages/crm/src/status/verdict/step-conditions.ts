@@ -4,6 +4,7 @@ import { type ClusterConfiguration, placedPrimitives, SCORE_INFINITY } from '@ny
 import { nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
 import { joinSentences, listed, memoized, type NyxErrorCode, t, withPeriod } from '@nyx/foundation';
 import type { HealthFacts } from './health-facts.ts';
+import { resumptionCaution } from './resource-problems.ts';
 
 /** Showing details solves nothing, so such a step also names a problem of these kinds, which has a real step. */
 const LIMITS_PLACEMENT: readonly ProblemDraft['kind'][] = ['node', 'standby', 'maintenance', 'resource'];
@@ -11,9 +12,10 @@ const LIMITS_PLACEMENT: readonly ProblemDraft['kind'][] = ['node', 'standby', 'm
 export const withStepConditions = (facts: HealthFacts, problems: readonly ProblemDraft[]): readonly ProblemDraft[] => {
   const blockerOf = blockersIn(facts, problems);
   const caution = returnCaution(facts);
-  const suspect = problems.find(
-    ({ kind, nextStep }) => LIMITS_PLACEMENT.includes(kind) && nextStep && nextStep.action?.type !== 'explain',
-  );
+  const suspect =
+    problems.find(
+      ({ kind, nextStep }) => LIMITS_PLACEMENT.includes(kind) && nextStep && nextStep.action?.type !== 'explain',
+    ) ?? problems.find(excludesNode);
   return problems.map((problem) => {
     const { nextStep } = problem;
     if (!nextStep) return problem;
@@ -21,7 +23,8 @@ export const withStepConditions = (facts: HealthFacts, problems: readonly Proble
       const hint = t`The cause may be another problem: ${withPeriod(suspect.summary)}`;
       return { ...problem, nextStep: { ...nextStep, text: joinSentences([hint, nextStep.text]) } };
     }
-    const text = joinSentences([restoresNode(problem) ? caution : null, nextStep.text]);
+    const resumption = unblocksResources(facts, problem) ? resumptionCaution() : null;
+    const text = joinSentences([resumption ?? (restoresNode(problem) ? caution : null), nextStep.text]);
     const blocker = blockerOf(problem);
     if (blocker) {
       const first = t`First solve this problem: ${withPeriod(blocker.summary)}`;
@@ -37,11 +40,16 @@ export const withStepConditions = (facts: HealthFacts, problems: readonly Proble
 
 const hasCode = (problem: ProblemDraft, code: NyxErrorCode): boolean => problem.code === code;
 
+const excludesNode = (problem: ProblemDraft): boolean =>
+  hasCode(problem, 'NYX_CLUSTER_RESOURCE_BANNED') || hasCode(problem, 'NYX_CLUSTER_STANDBY_ON_FAIL');
+
 /** Returns a function that gives the problem because of which a step would be refused, or unsafe. */
 function blockersIn(facts: HealthFacts, problems: readonly ProblemDraft[]) {
   const { isPermitted, hasDiskError, conditionOf } = facts;
   const unwritable = problems.find((each) => hasCode(each, 'NYX_CLUSTER_NODE_UNFIT') && each.nodes?.some(hasDiskError));
+  const unstored = facts.canStoreCommands ? undefined : unwritable;
   const unrecorded = problems.find((each) => hasCode(each, 'NYX_CLUSTER_WITNESS_NOT_RECORDED'));
+  const uncleared = problems.find(({ nextStep }) => nextStep?.action?.type === 'cleanup' && nextStep.action.resource);
   const absence = isPermitted('commit')
     ? undefined
     : problems.find(
@@ -59,12 +67,23 @@ function blockersIn(facts: HealthFacts, problems: readonly ProblemDraft[]) {
       return unwritable;
     if (needsChange || type === 'start' || type === 'unstandby' || type === 'end-maintenance')
       return absence ?? unwritable;
-    return type === 'cleanup' || type === 'restart' ? absence : undefined;
+    if (type === 'recover' && kind !== 'quorum') return unstored;
+    // A cleanup of everything would also clear the failures that have not been repaired.
+    if (type === 'cleanup' && !resource) return absence ?? unstored ?? uncleared;
+    return type === 'cleanup' || type === 'restart' ? (absence ?? unstored) : undefined;
   };
 }
 
 /** Whether the step lets a node run services again. */
-const restoresNode = ({ kind }: ProblemDraft): boolean => ['node', 'standby', 'failure', 'data'].includes(kind);
+const restoresNode = (problem: ProblemDraft): boolean =>
+  ['node', 'standby', 'failure', 'data'].includes(problem.kind) || excludesNode(problem);
+
+/** A node that cannot launch agents catches up on the stops that it has missed once it is repaired. */
+const unblocksResources = ({ status }: HealthFacts, problem: ProblemDraft): boolean =>
+  hasCode(problem, 'NYX_CLUSTER_NODE_UNFIT') &&
+  status.resources.some(
+    ({ state, activeOn }) => state === 'blocked' && activeOn.some((node) => problem.nodes?.includes(node)),
+  );
 
 function returnCaution({ status, assessments, configuration }: HealthFacts): string | null {
   if (!configuration || ![...assessments.values()].some(({ health }) => health.is === 'up')) return null;

@@ -60,10 +60,11 @@ export class AdvisedRepair {
     const { scenario, operators, availability } = this.#parts;
     const { fencing, witness, hasClientProbe } = scenario.terms;
     const forgotten: Strike = (host) => {
-      if (random.chance(0.9))
+      if (random.chance(0.7))
         return operators.act(random.pick(['standby', 'stop', 'maintenance', 'maintenance']), random);
-      cluster.ask(host, operators.edited({ unmanaged: ['web'] }));
-      return 'an operator makes web unmanaged';
+      const change = random.pick([{ unmanaged: ['web'] }, { settings: [{ primitives: 'target-role: Stopped' }] }]);
+      cluster.ask(host, operators.edited(change));
+      return `an operator configures ${JSON.stringify(change)}`;
     };
     const clients = hasClientProbe ? this.#clients : null;
     const strikes = this.#faults.strikes({ devices: fencing === 'devices', witness: Boolean(witness), clients });
@@ -79,7 +80,7 @@ export class AdvisedRepair {
     const cluster = this.#cluster;
     const { scenario, operators, behavior, availability, coverage } = this.#parts;
     const means = { faults: this.#faults, editor: operators, prefersRecovery: scenario.hasRecoveries };
-    const operator = new StatusOperator(cluster, means, this.#random.stream('operator'));
+    const operator = new StatusOperator(cluster, this.#random.stream('operator').pick(cluster.hosts), means);
     const checker = new FollowedStepsWork(cluster, {
       server: () => (availability.isRunning ? this.#clients.server : undefined),
       isAgentBroken: (resource, node) =>
@@ -103,8 +104,7 @@ export class AdvisedRepair {
   /** Describes why the cluster is not healthy, in truth or by any status. An acknowledged problem would count too. */
   #remaining(): string | null {
     const cluster = this.#cluster;
-    // Nyx cannot know of a broken operation that it does not need.
-    const fault = [...this.#faults.open].find(({ part }) => part !== 'agent');
+    const fault = [...this.#faults.open].find(({ isLatent }) => !isLatent);
     if (fault) return `the fault "${fault.part}" of ${fault.nodes.join(' and ')} lasts`;
     if (!this.#clients.server) return 'no host serves the clients';
     return (

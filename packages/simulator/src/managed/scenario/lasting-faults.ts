@@ -14,6 +14,8 @@ interface LastingFault {
   /** The nodes on which it can be repaired. */
   readonly nodes: readonly string[];
   readonly resource?: string;
+  /** True if Nyx finds it only when it needs the broken operation. */
+  readonly isLatent?: boolean;
   readonly end: () => void;
 }
 
@@ -51,6 +53,8 @@ export class LastingFaults {
       (host, random) => this.#sicken(host, random),
       (host) => this.#disconnect(host),
       (host, random) => this.#breakAgent(host, random),
+      (host, random) => this.#ban(host, random),
+      has.devices && ((host) => this.#refusePowerControl(host)),
       has.devices &&
         ((host, random) => {
           const { name } = host;
@@ -102,8 +106,7 @@ export class LastingFaults {
   }
 
   #sicken(host: ManagedHost, random: SeededRandom): string {
-    // A full disk has a reserve, and only the daemon's shell reports it.
-    const [sickness, setSick] = random.pick(Object.entries(SICKNESSES).filter(([name]) => name !== 'disk-full'));
+    const [sickness, setSick] = random.pick(Object.entries(SICKNESSES));
     setSick(host, true);
     const part = sickness === 'no-launch' ? 'launches' : 'disk';
     this.open.add({ part, nodes: [host.name], end: () => setSick(host, false) });
@@ -123,6 +126,26 @@ export class LastingFaults {
     return `${host.name} is disconnected`;
   }
 
+  /** The daemon also crashes, so that the device is needed. */
+  #refusePowerControl(host: ManagedHost): string {
+    const { name } = host;
+    const lists = [this.#behavior.brokenDevices, this.#behavior.refusingDevices];
+    for (const list of lists) list.add(name);
+    const end = (): void => {
+      for (const list of lists) list.delete(name);
+    };
+    this.open.add({ part: 'fence device', nodes: [name], isLatent: true, end });
+    this.#cluster.crashRing(host);
+    return `the fence device of ${name} refuses to switch the power, and nyxd crashes there`;
+  }
+
+  #ban({ name, manager }: ManagedHost, random: SeededRandom): string {
+    const resource = random.pick(SERVICE_MEMBERS);
+    const changes = [{ scope: 'ban', owner: name, name: resource, value: 'true', delayMs: null }] as const;
+    manager?.take({ type: 'write-attributes', writeId: `ban-${this.#cluster.queue.nowMs}`, changes });
+    return `the agent of ${resource} bans it from ${name}`;
+  }
+
   /** The resource also crashes, so that its broken operation is needed. */
   #breakAgent(host: ManagedHost, random: SeededRandom): string {
     const { hosts } = this.#cluster;
@@ -133,7 +156,7 @@ export class LastingFaults {
     for (const node of nodes) {
       const broken = { node, resource, operation };
       brokenAgents.add(broken);
-      this.open.add({ part: 'agent', nodes: [node], resource, end: () => brokenAgents.delete(broken) });
+      this.open.add({ part: 'agent', nodes: [node], resource, isLatent: true, end: () => brokenAgents.delete(broken) });
     }
     for (const each of hosts) if (!volume?.isHeldOpen(each, resource)) each.agents?.crashResource(resource);
     return `${resource} crashes, and its ${operation} fails on ${nodes.join(' and ')}`;

@@ -450,6 +450,8 @@ const withAdvice: Narrowed = (drawn, random) => {
       failureTimeout: 'never',
       fencing: hasWitness ? random.pick(['devices', 'none'] as const) : kind,
       hasClientProbe: random.chance(0.7),
+      ...(random.chance(0.25) && { onFail: { [random.pick(['start', 'monitor'])]: 'standby' } }),
+      ...(kind === 'unfenced' && random.chance(0.5) && { multipleActive: 'block' }),
       ...(hasWitness && { witness: WITNESS }),
       ...(hasVolume && { volume: { promotesConsistent: hasWitness, usesClusterLink: !drawn.hasOtherNetwork } }),
     },

@@ -7,7 +7,7 @@ import type { ManagedCluster } from '../world/managed-cluster.ts';
 import { drawSetting, fencesOnFailure, RARE_SETTINGS, type RareSetting } from '../world/rare-settings.ts';
 import { type Shape, withNewConstraints } from '../world/shapes.ts';
 import { drawVotes } from './changing-votes.ts';
-import { commandOf, tasksOf } from './step-reading.ts';
+import { commandOf, offersRecovery, tasksOf } from './step-reading.ts';
 import { otherWitness } from './witness-faults.ts';
 
 const WIDE_AREA_WATCHDOG_MS = 30_000;
@@ -142,14 +142,16 @@ export class Operators {
     return { type: 'maintenance', begins, nodes: scope === 'node' ? [node] : [], resources };
   }
 
-  /** Sends `recover` to a manager if all the nodes that it is waiting for are really powered off. */
+  /** Runs the recovery that a status offers, if the nodes that it asks about are really powered off. */
   recover(): void {
-    const { hosts } = this.#cluster;
-    for (const host of hosts.filter(({ answers }) => answers)) {
-      const confirm = host.manager?.core.recovery().absent.map(({ name }) => name) ?? [];
-      if (confirm.length === 0 || confirm.some((name) => this.#cluster.host(name).isPowered)) continue;
-      this.#cluster.say(`an operator confirms to ${host.name} that these nodes are off: ${confirm.join(' ')}`);
-      this.#cluster.ask(host, { type: 'recover', confirm });
+    const cluster = this.#cluster;
+    if (cluster.hosts.every(({ isPowered }) => isPowered)) return;
+    for (const host of cluster.hosts.filter(({ answers }) => answers)) {
+      const step = host.manager?.core.status().verdict.problems.find(offersRecovery)?.nextStep;
+      const command = step && commandOf(cluster, host, step.action ?? { type: 'recover', node: null, resource: null });
+      if (!command) continue;
+      cluster.say(`an operator sends ${command.type}${describe(command)} to ${host.name}`);
+      cluster.ask(host, command);
       return;
     }
   }

@@ -3,7 +3,7 @@ import type { OperationInFlight } from '@nyx/crm/core';
 import type { SeededRandom } from '../../world/seeded-random.ts';
 import { isPdu } from '../world/documents.ts';
 import type { DrbdVolume } from '../world/drbd-volume.ts';
-import type { FenceRun, PowerQueryRun } from '../world/fence-devices.ts';
+import { asCheck, type FenceRun, type PowerQueryRun } from '../world/fence-devices.ts';
 import type { AgentRun } from '../world/host-agents.ts';
 import type { ClusterBehavior } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
@@ -16,6 +16,8 @@ export class RandomBehavior implements ClusterBehavior {
   isCalm = false;
   /** Nodes whose fence device is currently broken. */
   readonly brokenDevices = new Set<string>();
+  /** Those of them whose device answers, but refuses to switch the power. */
+  readonly refusingDevices = new Set<string>();
   /** The operations that fail every time. */
   readonly brokenAgents = new Set<{ readonly node: string; readonly resource: string; readonly operation: string }>();
   /** The DRBD volume that holds up the agents, if the cluster has one. */
@@ -65,6 +67,7 @@ export class RandomBehavior implements ClusterBehavior {
     const deviceMs = isPdu(device) ? pduMs : this.#scenario.deviceMs;
     const usualMs = deviceMs[Number(target.slice(target.lastIndexOf('-') + 1)) - 1] ?? 100;
     const answerMs = usualMs * (0.8 + 0.4 * random.unit());
+    if (this.refusingDevices.has(target)) return { cutMs: null, answerMs, succeeds: false, passesCheck: true };
     if (!this.isCalm && this.brokenDevices.has(target)) return this.#broken(answerMs, random);
     return { cutMs: answerMs * cutShare, answerMs, succeeds: true };
   }
@@ -75,7 +78,7 @@ export class RandomBehavior implements ClusterBehavior {
    */
   power(target: string, isCheck: boolean, device = ''): PowerQueryRun {
     const random = isCheck ? this.#ofPowerChecks : this.#random;
-    const { answerMs, succeeds } = this.device(target, device, random);
+    const { answerMs, succeeds } = asCheck(this.device(target, device, random));
     const isBroken = !this.isCalm && this.brokenDevices.has(target);
     const says = random.chance(isBroken ? 0.5 : 0.2) ? 'on' : null;
     return { answerMs, looksAt: random.unit(), says, succeeds: succeeds || says !== null };

@@ -3,13 +3,13 @@
  * whether a host has power, but not what is broken.
  */
 import type { HealthProblem, StatusView } from '@nyx/contract';
-import type { SeededRandom } from '../../world/seeded-random.ts';
 import type { FollowedStep } from '../checkers/working-advice.ts';
+import { SERVICE_MEMBERS } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { LastingFaults } from './lasting-faults.ts';
 import type { Operators } from './operators.ts';
-import { commandOf, isPostponed, type Task, tasksOf } from './step-reading.ts';
+import { commandOf, isCommandConditional, isPostponed, type Task, tasksOf } from './step-reading.ts';
 
 /** The time from a manual power-off until the operator is back at the terminal. */
 const WALK_MS = 2000;
@@ -18,11 +18,14 @@ const PATIENT_LOOKS = 10;
 
 const keyOf = ({ id, nextStep }: HealthProblem): string => `${id} ${nextStep?.text}`;
 
+const EDITS = { manage: { unmanaged: [] }, 'remove target role': { settings: [] }, 'keep configuration': {} } as const;
+
+/** Without these, the operator only runs commands, and switches hosts on and off. */
 interface Means {
-  readonly faults: Pick<LastingFaults, 'repair'>;
-  readonly editor: Pick<Operators, 'edited'>;
+  readonly faults?: Pick<LastingFaults, 'repair'>;
+  readonly editor?: Pick<Operators, 'edited'>;
   /** True if the operator continues without absent nodes where a step offers that, instead of starting them. */
-  readonly prefersRecovery: boolean;
+  readonly prefersRecovery?: boolean;
 }
 
 export class StatusOperator {
@@ -32,10 +35,10 @@ export class StatusOperator {
   /** The steps of the last status, with the number of looks for which each has been shown. */
   #shown = new Map<string, { looks: number; isFollowed: boolean }>();
 
-  constructor(cluster: ManagedCluster, means: Means, random: SeededRandom) {
+  constructor(cluster: ManagedCluster, terminal: ManagedHost, means: Means = {}) {
     this.#cluster = cluster;
     this.#means = means;
-    this.#terminal = random.pick(cluster.hosts);
+    this.#terminal = terminal;
   }
 
   /** Reads the status, and follows one step at most. A step that has only just appeared may belong to a passing state. */
@@ -72,6 +75,8 @@ export class StatusOperator {
     const step: FollowedStep = { status, problem, text, atMs: cluster.queue.nowMs, request: null };
     const command = () => action && commandOf(cluster, this.#terminal, action);
     const run = (): void => {
+      const remaining = this.#terminal.manager?.core.status().verdict.problems;
+      if (isCommandConditional(problem) && !remaining?.some(({ summary }) => summary === problem.summary)) return;
       const wanted = command();
       if (wanted) step.request = cluster.ask(this.#terminal, wanted);
     };
@@ -101,24 +106,29 @@ export class StatusOperator {
       case 'power off':
         for (const node of nodes) cluster.cutPower(cluster.host(node), 'switched off by the operator');
         return;
+      case 'stop copies':
+        for (const node of nodes.slice(1))
+          for (const member of SERVICE_MEMBERS.toReversed()) cluster.host(node).agents?.crashResource(member);
+        return;
       case 'manage':
+      case 'remove target role':
       case 'keep configuration':
-        step.request = cluster.ask(this.#terminal, editor.edited(task === 'manage' ? { unmanaged: [] } : {}));
+        if (editor) step.request = cluster.ask(this.#terminal, editor.edited(EDITS[task]));
         return;
       case 'witness':
       case 'replication':
-        return faults.repair(
+        return faults?.repair(
           task,
           cluster.hosts.map(({ name }) => name),
         );
       default:
-        return faults.repair(task, nodes, `${step.problem.summary} ${step.text}`.split(/\W+/));
+        return faults?.repair(task, nodes, `${step.problem.summary} ${step.text}`.split(/\W+/));
     }
   }
 
   #start(host: ManagedHost): void {
     // systemctl reports a daemon that cannot be read from the disk.
-    if (!host.ring.isUp && !host.canStartDaemon) this.#means.faults.repair('disk', [host.name]);
+    if (!host.ring.isUp && !host.canStartDaemon) this.#means.faults?.repair('disk', [host.name]);
     if (host.isPowered) this.#cluster.startRing(host);
     else this.#cluster.boot(host);
   }

@@ -8,19 +8,26 @@ import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { Part } from './lasting-faults.ts';
 
-export type Task = Part | 'start' | 'power off' | 'manage' | 'keep configuration';
+export type Task =
+  | Part
+  | 'start'
+  | 'power off'
+  | 'stop copies'
+  | 'manage'
+  | 'remove target role'
+  | 'keep configuration';
 
 const NODES = '(node-\\d(?:(?:, | and |, and )node-\\d)*)';
 
 /** A task applies to the nodes that its phrase names, or else to those of the problem. */
 const PHRASES: readonly (readonly [phrase: string, ...Task[]])[] = [
   [`repair the system disk of ${NODES}`, 'disk'],
-  ['free space on the state disk', 'disk'],
+  ['free space on the state disk|free up space on that node', 'disk'],
   [`check the system disk, the free space in /run and the process limit on ${NODES}`, 'disk', 'launches'],
   ['fix the cause on that node', 'launches'],
   [`fix the cause(?: on ${NODES})?, then`, 'agent'],
-  ['fix the error that the resource agent reports', 'agent'],
-  ['repair the fence device', 'fence device'],
+  ['fix the error that the resource agent reports|fix the error that it logged', 'agent'],
+  ['repair the fence device|account is allowed to control power', 'fence device'],
   ['repair the witness', 'witness'],
   ['reconnect the other replica|repair the replication link', 'replication'],
   ['repair the links to it', 'network'],
@@ -29,15 +36,26 @@ const PHRASES: readonly (readonly [phrase: string, ...Task[]])[] = [
   ['if it has booted, check its network', 'network', 'start'],
   [`\\bstart (?:nyx on )?${NODES}`, 'start'],
   [`if ${NODES} is off, start it`, 'start'],
+  ['if nyx is not running there, start it', 'start'],
   ['start more nodes', 'start'],
   [`make sure that ${NODES} is powered off`, 'power off'],
   ['to remove the setting is-managed', 'manage'],
+  ['to remove the setting target-role', 'remove target role'],
+  ['manually on the other nodes', 'stop copies'],
   ['to keep the current one', 'keep configuration'],
 ];
 
 const nodesIn = (text = ''): readonly string[] | null => text.match(/node-\d/g);
 
 export const isPostponed = ({ nextStep }: HealthProblem): boolean => nextStep?.text.startsWith('First solve') === true;
+
+/** Whether the step asks for its command only if the manual work has not solved the problem. */
+export const isCommandConditional = ({ nextStep }: HealthProblem): boolean =>
+  nextStep?.text.includes('If failover stays blocked') === true;
+
+/** Whether the problem names a recovery as a way out. One that can lose data is never the action of the step. */
+export const offersRecovery = ({ nextStep, details }: HealthProblem): boolean =>
+  /run: nyxctl recover|"Recover a node that cannot win"/.test(`${nextStep?.text} ${details}`);
 
 /** Returns the manual work that the problem's next step asks for. */
 export const tasksOf = ({ nextStep, nodes, summary }: HealthProblem) =>

@@ -81,7 +81,8 @@ export interface DocumentTerms {
   /** The `requires` value of each resource that does not use the default. */
   readonly requires?: Readonly<Record<string, string>>;
   /** The `on-fail` policy of each operation that does not use the default. */
-  readonly onFail?: Readonly<Partial<Record<string, 'block' | 'ignore'>>>;
+  readonly onFail?: Readonly<Partial<Record<string, 'block' | 'ignore' | 'standby'>>>;
+  readonly multipleActive?: 'block';
 }
 
 /** The fence agent that revokes a host's access to the shared disk and leaves the host running. */
@@ -282,6 +283,7 @@ export function documentOf(terms: DocumentTerms): string {
     ...(terms.shape?.constraints ?? []).map((constraint) => `  - ${constraint}`),
   ];
   const probe = terms.hasClientProbe ? [`    clients: "${SERVICE_ADDRESS}"`] : [];
+  const multipleActive = terms.multipleActive ? `, multiple-active: ${terms.multipleActive}` : '';
   const options = settingsAt(terms, 'options');
   return [
     'cluster: simulated',
@@ -302,7 +304,7 @@ export function documentOf(terms: DocumentTerms): string {
     ...(constraints.length > 0 ? ['constraints:', ...constraints] : []),
     ...settingsAt(terms, 'document'),
     ...(options.length > 0 ? [`options: { ${options.join(', ')} }`] : []),
-    `defaults: { stickiness: ${terms.stickiness}, failure-timeout: ${terms.failureTimeout}, is-managed: ${terms.unmanaged !== 'all'}${more(terms, 'defaults')} }`,
+    `defaults: { stickiness: ${terms.stickiness}, failure-timeout: ${terms.failureTimeout}, is-managed: ${terms.unmanaged !== 'all'}${multipleActive}${more(terms, 'defaults')} }`,
     '',
   ].join('\n');
 }

@@ -16,6 +16,8 @@ export interface FenceRun {
   readonly answerMs: number;
   /** The duration of a status query or a check, if it differs from `answerMs`. */
   readonly statusMs?: number;
+  /** Whether a check succeeds, if that differs from `succeeds`. */
+  readonly passesCheck?: boolean;
   readonly succeeds: boolean;
 }
 
@@ -86,9 +88,9 @@ const RETRIES = 20;
 const POWER_ON_MS = 300;
 
 /** The reply to `monitor`, which never reports a host as off. */
-const asCheck = ({ answerMs, statusMs = answerMs, succeeds }: FenceRun) => ({
+export const asCheck = ({ answerMs, statusMs = answerMs, succeeds, passesCheck = succeeds }: FenceRun) => ({
   answerMs: statusMs,
-  succeeds,
+  succeeds: passesCheck,
   says: 'on',
 });
 

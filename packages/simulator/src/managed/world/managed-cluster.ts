@@ -520,6 +520,7 @@ export class ManagedCluster implements Checker {
 
   #lookLater(count = 0): void {
     this.queue.after(LOOK_MS, () => {
+      for (const { name, manager, disk } of this.hosts) manager?.noteFreeSpace(name, disk.usesReserve);
       for (const checker of this.#checkers) checker.onLook?.();
       if (count % this.looksPerStatus === 0) showStatuses(this.hosts, this.#checkers);
       this.#lookLater(count + 1);

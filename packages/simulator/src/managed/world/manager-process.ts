@@ -10,6 +10,7 @@ import {
   deliveryOf,
   type Effects,
   encodeManagerMessage,
+  fullDisk,
   type InputBody,
   MANAGER_GROUP,
   type ManagerCore,
@@ -80,6 +81,7 @@ export class ManagerProcess {
   #deferredWork: Effects['agents'] | null = null;
   #isOver = false;
   #planQueued = false;
+  #wasDiskFull = false;
   #members: readonly { readonly node: number; readonly client: number }[] = [];
   #lost: ReadonlySet<string> = new Set();
   #view: MembershipView | null = null;
@@ -135,6 +137,13 @@ export class ManagerProcess {
     if (this.#isOver) return;
     this.take({ type: 'links', links: [], refusedPeers: [], conflictingPeers: this.conflictingPeers, detectionSkewMs });
     if (isRepeated) this.#ports.queue.after(LOOK_MS, () => this.#look(detectionSkewMs, true));
+  }
+
+  /** Reports a change of the free space, as the production shell does. */
+  noteFreeSpace(node: string, isFull: boolean): void {
+    if (isFull === this.#wasDiskFull) return;
+    this.#wasDiskFull = isFull;
+    this.take({ type: 'problems', source: 'disk', problems: fullDisk(node, isFull ? '/var/lib/nyx/manager' : null) });
   }
 
   /** Ends the manager abruptly, as in a crash. */

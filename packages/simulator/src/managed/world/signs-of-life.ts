@@ -6,7 +6,7 @@ import type { Effects } from '@nyx/crm/core';
 import type { ClusterWorld } from '../../world/cluster-world.ts';
 import type { EventQueue } from '../../world/event-queue.ts';
 import { RingBody } from '../../world/ring-body.ts';
-import type { DeviceBehavior, FenceDevices, Level, PowerQueryRun } from './fence-devices.ts';
+import { asCheck, type DeviceBehavior, type FenceDevices, type Level, type PowerQueryRun } from './fence-devices.ts';
 import type { ManagedHost } from './managed-host.ts';
 import type { ManagerProcess } from './manager-process.ts';
 
@@ -96,7 +96,7 @@ export class SignsOfLife {
   ): void {
     const { hosts, behavior, queue, devices } = this.#cluster;
     const target = hosts.find((host) => work.device.endsWith(`-${host.id}`))?.name ?? '';
-    const { answerMs: offMs, statusMs: answerMs = offMs, succeeds } = behavior.device(target, work.device);
+    const { answerMs, succeeds } = asCheck(behavior.device(target, work.device));
     const startedMs = queue.nowMs;
     devices.reach(requester, target, [work], work.timeoutMs, (isReached) => {
       const working = isReached && succeeds && answerMs <= work.timeoutMs;

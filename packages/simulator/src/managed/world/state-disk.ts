@@ -40,8 +40,13 @@ export class StateDisk {
     this.#random = random;
   }
 
+  /** True if the disk is full, although no write fails. */
+  get usesReserve(): boolean {
+    return this.condition === 'full' && this.hasReserve;
+  }
+
   get #error(): string | null {
-    return this.condition === 'well' || (this.condition === 'full' && this.hasReserve) ? null : REASONS[this.condition];
+    return this.condition === 'well' || this.usesReserve ? null : REASONS[this.condition];
   }
 
   /** True if a write would neither fail nor hang. */
