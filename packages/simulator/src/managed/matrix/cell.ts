@@ -6,14 +6,16 @@ import { SeededRandom } from '../../world/seeded-random.ts';
 import { managedCheckers } from '../checkers/all-checkers.ts';
 import type { OperatorRequest } from '../checkers/checker.ts';
 import { type Outcome, ServicesRecover } from '../checkers/recovery.ts';
+import { FollowedStepsWork } from '../checkers/working-advice.ts';
 import { describeUnsettled } from '../scenario/full-recovery.ts';
 import { DETECTION_SKEW_MS, ringScenario } from '../scenario/ring-scenario.ts';
+import { StatusOperator } from '../scenario/status-operator.ts';
 import { ScriptedBehavior } from '../script/scripted-behavior.ts';
 import type { AgentRun } from '../world/host-agents.ts';
 import { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import { sharedEnvironment } from '../world/shared-environment.ts';
-import { BYSTANDER, type CellSettings, cellDocument, clonedIn, HOME, serviceOf } from './shapes.ts';
+import { BYSTANDER, type CellSettings, cellDocument, clonedIn, HOME, PEER, serviceOf } from './shapes.ts';
 
 export interface Cell {
   /** Unique within its matrix. The parts are the cell's coordinates, separated by slashes. */
@@ -45,6 +47,8 @@ class CellBehavior extends ScriptedBehavior {
 }
 
 const STEP_MS = 20;
+/** How often the operator reads the status. */
+const LOOK_MS = 200;
 /** The limit for the steps that lead up to a fault. */
 const PREPARATION_MS = 30_000;
 
@@ -186,6 +190,22 @@ export class CellRun extends CellCluster {
       else cluster.boot(host);
     }
     this.settle();
+  }
+
+  /** After {@link repair}, lets an operator follow the steps of the status until it has no problem. */
+  followAdvice(): void {
+    const { cluster } = this;
+    const terminal = cluster.host(PEER);
+    const operator = new StatusOperator(cluster, terminal);
+    const checker = new FollowedStepsWork(cluster, { server: () => undefined, isAgentBroken: () => false });
+    cluster.addChecker(checker);
+    for (; ; this.runFor(LOOK_MS)) {
+      const remaining = describeUnsettled(cluster) ?? terminal.manager?.core.status().verdict.problems[0]?.summary;
+      if (remaining === undefined) return;
+      const step = operator.look();
+      if (step) checker.onFollowed(step);
+      checker.expectProgress(remaining);
+    }
   }
 
   /** Expects every resource to run, and runs the final checks. */

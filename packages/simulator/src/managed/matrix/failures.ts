@@ -1,7 +1,8 @@
 /**
  * The matrix of agent failures: each kind of resource, each operation, each pattern of failure and each `on-fail`
  * policy. The fault stays in place, also across reboots, until the cluster has reached the outcome that
- * `failure-outcomes.ts` states. Then the agent is repaired. A retry must bring the service back, and a cleanup everything.
+ * `failure-outcomes.ts` states. Then the agent is repaired. A retry must bring the service back, and the steps of
+ * the status everything.
  */
 import type { OperationInFlight } from '@nyx/crm/core';
 import { BlockedResourcesAreNotTouched } from '../checkers/blocked.ts';
@@ -152,9 +153,7 @@ function runFailure(which: FailureCase, onTrace?: (line: string) => void): void 
   run.repair();
   const repaired = outcomeAfterRepair(which, run.nodes);
   if (repaired) run.expect(() => repaired);
-  run.ask({ type: 'cleanup', resource: null, node: null });
-  if (failure.trigger === 'standby') run.ask({ type: 'unstandby', nodes: 'all' });
-  if (failure.trigger === 'stop') for (const { id } of shape.layers) run.ask({ type: 'start', resource: id });
+  run.followAdvice();
   run.finish();
 }
 
