@@ -1,5 +1,5 @@
 description: A silence after a quick restart does not name the change that caused the restart.
-caught-by: --cluster --scenario clients --seeds 60
+caught-by: --cluster --scenario clients --seeds 60 --from 58
 edits:
   - file: packages/crm/src/health/services.ts
     find: |

@@ -57,7 +57,13 @@ const FAULTS: Readonly<Record<string, Fault>> = {
   },
   'resource crash': {
     cause: 'resource-failure-detected',
-    strike: ({ holder, random }) => holder.agents?.crashResource(random.pick(SERVICE_MEMBERS)),
+    strike({ clients, holder, random, wait }) {
+      holder.agents?.crashResource(random.pick(SERVICE_MEMBERS));
+      // A server can need time to answer after its restart, while the probe's last response is still recent.
+      clients.isRefused = true;
+      wait(random.pick([0, 20_000]));
+      clients.isRefused = false;
+    },
   },
   hang: { cause: 'outage-began', strike: (scene) => hang(scene) },
   'hang and manager crash': {
