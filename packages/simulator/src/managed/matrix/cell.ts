@@ -1,5 +1,5 @@
 /** A cell of a matrix, and the simulated cluster in which it runs. All checkers apply throughout. */
-import type { ClusterCommand, OperationInFlight } from '@nyx/crm/core';
+import { type ClusterCommand, type OperationInFlight, pendingFencing } from '@nyx/crm/core';
 import { assert } from '@nyx/foundation';
 import { Violation } from '../../checkers/checker.ts';
 import { SeededRandom } from '../../world/seeded-random.ts';
@@ -9,7 +9,7 @@ import { type Outcome, ServicesRecover } from '../checkers/recovery.ts';
 import { FollowedStepsWork } from '../checkers/working-advice.ts';
 import { describeUnsettled } from '../scenario/full-recovery.ts';
 import { DETECTION_SKEW_MS, ringScenario } from '../scenario/ring-scenario.ts';
-import { StatusOperator } from '../scenario/status-operator.ts';
+import { LOOK_MS, StatusOperator } from '../scenario/status-operator.ts';
 import { ScriptedBehavior } from '../script/scripted-behavior.ts';
 import type { AgentRun } from '../world/host-agents.ts';
 import { ManagedCluster } from '../world/managed-cluster.ts';
@@ -47,8 +47,8 @@ class CellBehavior extends ScriptedBehavior {
 }
 
 const STEP_MS = 20;
-/** How often the operator reads the status. */
-const LOOK_MS = 200;
+/** The operator reads the status this often, to keep a cell short. A fencing has passing states that need the usual pace. */
+const QUICK_LOOK_MS = 200;
 /** The limit for the steps that lead up to a fault. */
 const PREPARATION_MS = 30_000;
 
@@ -199,7 +199,8 @@ export class CellRun extends CellCluster {
     const operator = new StatusOperator(cluster, terminal);
     const checker = new FollowedStepsWork(cluster, { server: () => undefined, isAgentBroken: () => false });
     cluster.addChecker(checker);
-    for (; ; this.runFor(LOOK_MS)) {
+    const isFencing = ({ manager }: ManagedHost): boolean => !manager || pendingFencing(manager.core.state).length > 0;
+    for (; ; this.runFor(cluster.hosts.some(isFencing) ? LOOK_MS : QUICK_LOOK_MS)) {
       const remaining = describeUnsettled(cluster) ?? terminal.manager?.core.status().verdict.problems[0]?.summary;
       if (remaining === undefined) return;
       const step = operator.look();

@@ -11,9 +11,8 @@ import type { ManagedCoverage } from './managed-coverage.ts';
 import type { ManagedScenario } from './managed-scenario.ts';
 import type { Operators } from './operators.ts';
 import type { RandomBehavior } from './random-behavior.ts';
-import { StatusOperator } from './status-operator.ts';
+import { LOOK_MS, StatusOperator } from './status-operator.ts';
 
-const LOOK_MS = 2500;
 /** Monitors and self-tests run every 10 s. */
 const NOTICED_MS = 15_000;
 /** A self-test that hangs has failed after another 35 s. */
@@ -88,7 +87,7 @@ export class AdvisedRepair {
     });
     cluster.addChecker(checker);
     for (let healthyLooks = 0; healthyLooks < 3; this.#runFor(LOOK_MS)) {
-      const step = checker.awaitsTakeover ? null : operator.look();
+      const step = checker.awaitsTakeover || this.#hasNewHang() ? null : operator.look();
       if (step) {
         const { id, code, nextStep } = step.problem;
         checker.onFollowed(step);
@@ -99,6 +98,15 @@ export class AdvisedRepair {
       healthyLooks = remaining === null ? healthyLooks + 1 : 0;
       if (remaining !== null) checker.expectProgress(remaining);
     }
+  }
+
+  /** A hung disk strikes each new manager again, which needs the same time to notice it. */
+  #hasNewHang(): boolean {
+    const { hosts, queue } = this.#cluster;
+    return hosts.some(
+      ({ disk, manager }) =>
+        manager && disk.hungUntilMs > queue.nowMs && queue.nowMs < manager.startedMs + HANG_NOTICED_MS,
+    );
   }
 
   /** Describes why the cluster is not healthy, in truth or by any status. An acknowledged problem would count too. */

@@ -11,6 +11,8 @@ import type { LastingFaults } from './lasting-faults.ts';
 import type { Operators } from './operators.ts';
 import { commandOf, isCommandConditional, isPostponed, type Task, tasksOf } from './step-reading.ts';
 
+/** How often an operator reads the status. */
+export const LOOK_MS = 2500;
 /** The time from a manual power-off until the operator is back at the terminal. */
 const WALK_MS = 2000;
 /** How many looks the operator waits while a more urgent problem says that Nyx is handling it. */
