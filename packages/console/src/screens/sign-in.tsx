@@ -27,6 +27,18 @@ async function arriveBy(code: string | null): Promise<boolean> {
   return isOver;
 }
 
+function FailedSignOut() {
+  const failure = failedSignOut.value;
+  if (failure === null) return null;
+  return (
+    <p role="alert" class="refusal">
+      {texts().signIn.notSignedOut}
+      <code>nyxctl user sign-out {shellWord(failure.name)}</code>
+      {failure.reason}
+    </p>
+  );
+}
+
 export function SignInScreen() {
   const t = texts();
   const [name, setName] = useState('hacluster');
@@ -41,7 +53,6 @@ export function SignInScreen() {
     void arriveBy(code).then((isOver) => setState(isOver ? 'over' : 'asked'));
   }, []);
   const isHeldOff = state instanceof ApiError && state.status === 429;
-  const hint = isHeldOff ? t.signIn.byLink : t.signIn.hint;
   const submit = async (event: Event): Promise<void> => {
     event.preventDefault();
     setState('working');
@@ -57,13 +68,7 @@ export function SignInScreen() {
         <h1>{t.signIn.title}</h1>
         {/* The node does not reveal its name before sign-in, not even in its certificate. */}
         <b class="muted">{location.hostname}</b>
-        {failedSignOut.value && (
-          <p role="alert" class="refusal">
-            {t.signIn.notSignedOut}
-            <code>nyxctl user sign-out {shellWord(failedSignOut.value.name)}</code>
-            {failedSignOut.value.reason}
-          </p>
-        )}
+        <FailedSignOut />
         <label>
           {t.signIn.name}
           <input
@@ -97,7 +102,7 @@ export function SignInScreen() {
           {state === 'working' ? t.signIn.working : t.signIn.act}
         </button>
         <p class="muted">
-          {state === 'over' ? t.signIn.over : hint}
+          {state === 'over' ? t.signIn.over : t.signIn[isHeldOff ? 'byLink' : 'hint']}
           <code>{state === 'over' || isHeldOff ? 'nyxctl console' : 'nyxctl user add'}</code>
         </p>
       </form>
