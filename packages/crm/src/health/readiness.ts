@@ -27,10 +27,13 @@ export const needsFencing = (configuration: ClusterConfiguration, resource: stri
   weakRequirementOf(configuration, resource) === null;
 
 /** Returns why the node could not be fenced if it failed now, by a device or by its watchdog, or `null`. */
-export function fencingObstacle({ state, configuration }: ConfiguredState, node: string): Obstacle | null {
-  if (!configuration.fencing.enabled || hasSelfFencing({ state, configuration })) return null;
+export function fencingObstacle(view: ConfiguredState, node: string, hasWatchdogFailed = false): Obstacle | null {
+  const { state, configuration } = view;
+  if (!configuration.fencing.enabled || (hasSelfFencing(view) && !hasWatchdogFailed)) return null;
   if (selfFencingMs(state, node) !== null) return null;
   const devices = devicesFor(configuration, node).filter((device) => !levelDefect(configuration, device));
+  if (devices.length === 0 && hasWatchdogFailed)
+    return { cause: 'fence-device', why: phrase('no-device-or-watchdog', { node }) };
   if (devices.length === 0 && configuration.watchdog?.selfFencing)
     return { cause: 'fence-device', why: phrase('self-fencing-pending') };
   if (devices.length === 0)

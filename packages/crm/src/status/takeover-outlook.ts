@@ -1,10 +1,12 @@
 /** Determines which node would take over each running resource, for the status. */
 
+import type { NyxErrorCode } from '@nyx/foundation';
 import { handlerObstacle, volumesNeedingPacemaker } from '../health/pacemaker-handlers.ts';
 import { fencingObstacle, isRuledOutWhenReady } from '../health/readiness.ts';
 import type { ResourceAssessment } from '../health/services.ts';
 import { hasMaintenance, obstacleTo, recordsSuccessors } from '../health/takeover.ts';
 import { unavailability } from '../health/unavailable-nodes.ts';
+import { reportingOf } from '../replicated/reporting/journal.ts';
 import type { ConfiguredState } from '../replicated/state/cluster-state.ts';
 import { effectiveOverrides } from '../replicated/state/overrides.ts';
 import { usesWitness } from '../replicated/state/witness-terms.ts';
@@ -18,6 +20,13 @@ export interface TakeoverOutlook {
   /** The node that would take over, by top-level resource. */
   readonly successors: ReadonlyMap<string, string>;
 }
+
+/** Only the status may read a node's problems, so the DC's result does not include this. */
+const hasWatchdogFailed = ({ state }: ConfiguredState, name: string): boolean =>
+  reportingOf(state).nodeProblems.some(
+    ({ node, problems }) =>
+      node === name && problems.some(({ code }) => code === ('NYX_RING_WATCHDOG_FAILED' satisfies NyxErrorCode)),
+  );
 
 /**
  * Returns the DC's last result, corrected by the checks that need no scheduler run, because that result is a second or
@@ -49,7 +58,9 @@ export function currentTakeovers(
   const successors = new Map<string, string>();
   for (const [node, entries] of Map.groupBy(running, ([, { nodes }]) => nodes[0] ?? '')) {
     const held = entries.map(([id]) => id);
-    const obstacle = obstacleTo(view, node) ?? (usesWitness(state) ? null : fencingObstacle(view, node));
+    const obstacle =
+      obstacleTo(view, node) ??
+      (usesWitness(state) ? null : fencingObstacle(view, node, hasWatchdogFailed(view, node)));
     if (obstacle) gaps.push({ node, resources: held, ...obstacle });
     if (obstacle || !isChecked) continue;
     const gap = state.takeoverGaps?.find((each) => each.node === node);

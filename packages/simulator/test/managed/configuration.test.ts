@@ -149,7 +149,7 @@ describe('the configuration', () => {
     expect(cluster.diverged).toEqual([]);
   });
 
-  it('promises a takeover by self-fencing only after the restart that puts it into effect', () => {
+  it('promises a takeover by self-fencing only after its restart, and with a usable watchdog', () => {
     const withoutDevices = document('', 3).replace(/fencing:(\n {2}.*)+/, 'fencing: {}');
     const selfFencing = `${withoutDevices}watchdog: { self-fencing: true }\n`;
     const cluster = Scene.started({ nodeCount: 3, watchdogTimeoutMs: 5000 });
@@ -169,6 +169,13 @@ describe('the configuration', () => {
     cluster.boot();
     cluster.settle();
     cluster.runUntil(() => Boolean(status().services[0]?.takeoverNode));
+    const failed = { ...pending, code: 'NYX_RING_WATCHDOG_FAILED' };
+    cluster.host('node-1').manager?.take({ type: 'problems', source: 'settings', problems: [failed] });
+    cluster.runFor(5000);
+    expect(cluster.core('node-2').status()).toMatchObject({
+      services: [{ takeoverNode: null }],
+      verdict: { state: 'no-redundancy', problems: [{ code: failed.code }] },
+    });
   });
 
   it('is not changed while a member cannot write to its disk, and resources keep running', () => {

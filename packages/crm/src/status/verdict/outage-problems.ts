@@ -210,6 +210,10 @@ function causeOfGap(facts: HealthFacts, problems: readonly ProblemDraft[], gap: 
   }
   if (hasCode(gap.why, ['self-fencing-pending']))
     return problems.find(({ code }) => code === ('NYX_CLUSTER_SETTINGS_PENDING' satisfies NyxErrorCode));
+  if (cause === 'fence-device' && hasCode(gap.why, ['no-device-or-watchdog']))
+    return problems.find(
+      ({ code, nodes }) => code === ('NYX_RING_WATCHDOG_FAILED' satisfies NyxErrorCode) && nodes?.includes(node),
+    );
   if (cause === 'handler')
     return problems.find(
       ({ code, nodes }) =>
