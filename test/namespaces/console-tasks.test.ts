@@ -130,7 +130,7 @@ describe.skipIf(!canBrowse)('the tasks of the console', { timeout: 4 * DEADLINE_
     for (const [row, button, fields, advice] of [
       [rowOf(page, 'Users', /^leaver/), 'Edit', twice(PASSWORD), 'stay valid: deploy'],
       [rowOf(page, 'Users', /^leaver/), 'Delete', {}, 'still have access: spare'],
-      [rowOf(page, 'Secrets', /^bmc/), 'Set value', { Value: POWER_SOCKET }, 'nyxctl fence-device test'],
+      [rowOf(page, 'Secrets', /^bmc/), 'Set value', { Value: POWER_SOCKET }, 'test power-nyx-primary'],
     ] as const) {
       await press(row, button);
       await submit(page, fields, advice);
