@@ -1,5 +1,5 @@
 description: The status advises a change while a node cannot write it to disk.
-caught-by: --cluster --scenario advice --seeds 20 --from 31
+caught-by: --cluster --scenario advice --seeds 20 --from 3058
 edits:
   - file: packages/crm/src/status/verdict/step-conditions.ts
     find: |
