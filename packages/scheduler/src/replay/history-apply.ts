@@ -46,7 +46,7 @@ function readEntry(cluster: Cluster, node: Node, entry: ResourceHistory): void {
   resource.role = assumedRole === 'Promoted' ? ROLE.promoted : ROLE.unknown;
   if (assumedRole === 'Started') setActive(resource);
   const records = sortRecords(entry.operations);
-  const replay: Replay = { node, resource, handling: HANDLING.ignore, lastFailure: null };
+  const replay: Replay = { node, resource, handling: HANDLING.ignore, isStopBlocked: false, lastFailure: null };
   for (const record of records) replayRecord(cluster, replay, record);
   for (const record of earlierFailures) replayEarlierFailure(cluster, replay, record);
   noteRecurring(cluster, resource, node, records);
@@ -129,6 +129,8 @@ function applyState(cluster: Cluster, resource: Resource, node: Node, replay: Re
   }
   const handling = node.unclean ? HANDLING.ignore : replay.handling;
   applyHandling(cluster, resource, node, handling);
+  // Otherwise `on-fail: stop` and `standby` would repeat the failed stop without end.
+  if (replay.isStopBlocked && !node.unclean) applyHandling(cluster, resource, node, HANDLING.block);
   if (resource.role !== ROLE.stopped && resource.role !== ROLE.unknown) {
     addRunning(cluster, resource, node);
     if (handling !== HANDLING.ignore) {

@@ -30,6 +30,8 @@ export interface Replay {
   readonly node: Node;
   readonly resource: Resource;
   handling: Handling;
+  /** A failed stop blocks the resource, even if the `handling` of another failure ranks higher. */
+  isStopBlocked: boolean;
   lastFailure: OperationRecord | null;
 }
 
@@ -92,7 +94,7 @@ export function replayEarlierFailure(cluster: Cluster, replay: Replay, record: O
   const { role } = resource;
   if (!survivesProbe(failureHandling(cluster, resource, record.operation, record.intervalMs).handling)) return;
   replayRecord(cluster, replay, record);
-  if (role === ROLE.unknown || replay.handling !== HANDLING.block) resource.role = role;
+  if (role === ROLE.unknown || (replay.handling !== HANDLING.block && !replay.isStopBlocked)) resource.role = role;
 }
 
 const outermostClone = (resource: Resource): Resource => {
@@ -295,6 +297,7 @@ function replayResult(cluster: Cluster, replay: Replay, record: OperationRecord,
 }
 
 function clearPastFailure(replay: Replay): void {
+  replay.isStopBlocked = false;
   switch (replay.handling) {
     case HANDLING.stop:
     case HANDLING.ban:
@@ -350,6 +353,7 @@ function applyFailure(cluster: Cluster, replay: Replay, entry: Entry, failure: F
   replay.lastFailure = record;
   resource.failedOperations.push({ node, record });
   if (replay.handling < failure.handling) replay.handling = failure.handling;
+  if (record.operation === 'stop' && failure.handling === HANDLING.block) replay.isStopBlocked = true;
   applyFailureToRole(cluster, replay, entry, failure);
   if (isProbe(record) && entry.exitCode === OCF.notInstalled) resource.role = ROLE.stopped;
   else if (resource.role < ROLE.started) setActive(resource);

@@ -77,3 +77,21 @@ constraints: [{ locate: promoted data, prefer: node-1, score: 100 }, { locate: p
     expect(cluster.log.filter((line) => line === 'stop data node-1')).toHaveLength(1);
   },
 );
+
+it.each(['stop', 'standby'])('a blocked stop is not repeated after a failure with on-fail: %s', (policy) => {
+  let stops = 0;
+  const cluster = Scene.started({
+    document:
+      document(`  mail: { agent: ocf:heartbeat:Dummy, operations: { monitor: { interval: 1s, on-fail: ${policy} }, stop: { on-fail: block } } }
+`),
+    agent: ({ resource, operation }) => {
+      if (resource !== 'mail' || operation !== 'stop') return null;
+      stops++;
+      return { exitCode: 1, takesEffect: false };
+    },
+  });
+  cluster.crash('mail');
+  cluster.runFor(5000);
+  expect(stops).toBe(1);
+  expect(cluster.warnings('node-2').includes('NYX_CLUSTER_STANDBY_ON_FAIL')).toBe(policy === 'standby');
+});
