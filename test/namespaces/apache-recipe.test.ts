@@ -1,10 +1,10 @@
 /** Runs both configurations of the Apache recipe as printed, on hosts with systemd and with Debian's log rotation. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { useHosts } from './bed.ts';
-import { canMakeDisks, canRunSoftware } from './permission.ts';
+import { canRunSoftware } from './permission.ts';
 import { recipe } from './recipes.ts';
+import { startOnHosts } from './services/host-cluster.ts';
 import { addResources, type Cluster, eventsOn, untilStatus } from './services/service.ts';
-import { startOnSharedDisk } from './services/shared-disk-cluster.ts';
 import { type SystemdHost, skipReasonForSystemd } from './systemd-host.ts';
 
 const page = recipe('apache');
@@ -14,7 +14,7 @@ const INVOCATION = 'systemctl show --property=InvocationID apache2';
 const untilAttribute = (host: SystemdHost, name: string, value: number) =>
   host.until(`/run/nyx/programs/attrd_updater -n ${name} -Q | grep 'value="${value}"'`);
 
-describe.skipIf(!canRunSoftware || !canMakeDisks || skipReasonForSystemd() !== null)('the recipe apache', () => {
+describe.skipIf(!canRunSoftware || skipReasonForSystemd() !== null)('the recipe apache', () => {
   const site = useHosts();
   let cluster: Cluster<SystemdHost>;
   let base: string;
@@ -31,11 +31,10 @@ describe.skipIf(!canRunSoftware || !canMakeDisks || skipReasonForSystemd() !== n
   }
 
   beforeAll(async () => {
-    const { first, hosts } = site();
-    cluster = await startOnSharedDisk(site());
+    const { first } = site();
     // The hosts already have the packages.
     const [disable = 'false'] = page.text.match(/systemctl .*/) ?? [];
-    for (const host of hosts) await host.must(`${disable} && echo ${host.name} >/var/www/html/index.html`);
+    cluster = await startOnHosts(site(), '', `${disable}; hostname >/var/www/html/index.html`);
     await untilStatus(cluster, first, 'both hosts online', ({ nodes }) =>
       nodes.every(({ state }) => state === 'online'),
     );

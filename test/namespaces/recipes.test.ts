@@ -24,9 +24,9 @@ import { Writer } from './databases/writer.ts';
 import { canMakeDisks, canRunSoftware } from './permission.ts';
 import { applyResources, recipe } from './recipes.ts';
 import { docker } from './services/docker.ts';
+import { startOnSharedDisk } from './services/host-cluster.ts';
 import { scheduledJob } from './services/scheduled-job.ts';
 import { testService } from './services/service.ts';
-import { startOnSharedDisk } from './services/shared-disk-cluster.ts';
 import { skipReasonForSystemd } from './systemd-host.ts';
 
 const DATABASES: readonly Database[] = [redis, mariadb, postgresql];

@@ -1,4 +1,4 @@
-/** Starts a cluster on two hosts with systemd and IPMI fencing, which mounts an ext4 file system from a disk that both share. */
+/** Starts a cluster on two hosts with systemd and IPMI fencing, with or without a disk that both share. */
 import { execFileSync } from 'node:child_process';
 import { inject, onTestFinished } from 'vitest';
 import { DEADLINE_MS } from '../../../tools/lab/deadline.ts';
@@ -17,7 +17,9 @@ timing: vm
 fencing:
   power-primary: { agent: fence_ipmilan, targets: [nyx-primary], parameters: { ip: 10.0.9.1, ${LOGIN} } }
   power-secondary: { agent: fence_ipmilan, targets: [nyx-secondary], parameters: { ip: 10.0.9.2, ${LOGIN} } }
-resources:
+`;
+
+const DATA_FILES = `resources:
   data-files:
     agent: ocf:heartbeat:Filesystem
     parameters: { device: /var/disk, directory: /srv/nyx, fstype: ext4 }
@@ -38,8 +40,13 @@ function createDisk(directory: string): string {
   return run(`stat -c '%Hr %Lr' ${device}`);
 }
 
-export async function startOnSharedDisk(site: HostSite): Promise<Cluster<SystemdHost>> {
-  const disk = createDisk(site.shared);
+/** The cluster mounts an ext4 file system from a disk that lasts for the current test. */
+export function startOnSharedDisk(site: HostSite): Promise<Cluster<SystemdHost>> {
+  return startOnHosts(site, DATA_FILES, `mknod /var/disk b ${createDisk(site.shared)}`);
+}
+
+/** `resources` is appended to the configuration. Each host runs the commands `prepare` before Nyx starts. */
+export async function startOnHosts(site: HostSite, resources: string, prepare: string): Promise<Cluster<SystemdHost>> {
   // The bundles of this test run save the build of a package. Their launchers name the directory that they were built in.
   const copy = `set -e; cd '${inject('installed')}/../..'
     cp -r usr/lib usr/sbin /usr; cp -r lib/systemd /lib/; sed -i "s#'$PWD'##g" /usr/sbin/nyxd /usr/sbin/nyxctl`;
@@ -49,10 +56,10 @@ export async function startOnSharedDisk(site: HostSite): Promise<Cluster<Systemd
     await host.must(copy);
   }
   await site.first.must('nyxctl key generate --out /mnt/shared/cluster.key');
-  const install = `set -e; systemd-sysusers; mknod /var/disk b ${disk}
+  const install = `set -e; systemd-sysusers; ${prepare}
     install -d -m 700 /etc/nyx/secrets; cp -p /mnt/shared/cluster.key /etc/nyx
     ${writeCommand('/etc/nyx/secrets/bmc', BMC_USER.password, '600')}
-    ${writeCommand('/etc/nyx/nyx.yaml', CONFIGURATION)}
+    ${writeCommand('/etc/nyx/nyx.yaml', CONFIGURATION + resources)}
     ${writeCommand('/etc/systemd/system/nyxd.service.d/hold.conf', HOLD_DROP_IN)}
     systemctl enable --now nyxd`;
   await Promise.all(site.hosts.map((host) => host.must(install)));
