@@ -71,7 +71,7 @@ export const nodeRemove: Command = {
   details: [
     'The node must have left the cluster (run systemctl disable --now nyxd on it) or be powered off. Constraints that refer to it, ' +
       'and fence devices with no other target, are removed too.',
-    'To replace a host and keep those settings, use nyxctl invitation create --replace instead.',
+    'To replace a host and keep those settings, run this instead: nyxctl invitation create --replace NODE',
   ],
   examples: ['nyxctl node remove beta', 'nyxctl node remove beta --confirm=beta'],
   async run(context, [name = ''], options) {
