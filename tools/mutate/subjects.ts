@@ -9,6 +9,7 @@ const CRM = 'packages/crm/src';
 /** The source files of each subject, relative to the repository. Each is a path, or a folder followed by `*.ts`. */
 export const SUBJECTS: Readonly<Record<string, readonly string[]>> = {
   authority: [
+    `${CRM}/replicated/agreement/divergence.ts`,
     `${CRM}/replicated/agreement/primary-component.ts`,
     `${CRM}/replicated/rules/authority.ts`,
     `${CRM}/replicated/rules/durability.ts`,

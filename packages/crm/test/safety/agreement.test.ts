@@ -1,10 +1,13 @@
 /** Tables for `agreement/primary-component.ts`: whose state wins, who is refused, and which role the members get. */
 import { expect, it } from 'vitest';
+import { divergenceOf } from '../../src/replicated/agreement/divergence.ts';
 import { agree, forceAgreement, nextComponent } from '../../src/replicated/agreement/primary-component.ts';
 import type { ComponentRecord, Summary } from '../../src/replicated/messages/messages.ts';
+import { emptyState } from '../../src/replicated/state/cluster-state.ts';
 import { phraseText } from '../../src/reporting/phrases.ts';
 import { component, LIVE, NODES, summary } from '../core/summaries.ts';
 import { rules } from './rules.ts';
+import { environment } from './situation.ts';
 
 type Changes = Partial<Summary>;
 
@@ -68,19 +71,7 @@ it.each<[string, Changes, Changes]>([
 
 it.each<[string, Changes, object]>([
   ['the same epoch and revision', LIVE, { inSync: ['alpha', 'beta'], behind: [], live: true }],
-  ['a fault', { ...LIVE, hasFault: true }, { inSync: ['alpha'], behind: ['beta'], diverged: [] }],
-  [
-    'another version',
-    lineage('one', 'other'),
-    { diverged: [{ name: 'beta', versions: { parameters: { first: 2, last: 2 } } }] },
-  ],
-  ['a further version of the same partition', lineage('one', 'two', 'three'), { diverged: [] }],
-  [
-    'further versions of an older partition',
-    { ...lineage('one', 'two', 'three', 'four'), component: component(0) },
-    { diverged: [{ versions: { parameters: { first: 3, last: 4 } } }] },
-  ],
-  ['fewer versions of an older partition', { component: component(0) }, { diverged: [] }],
+  ['a fault', { ...LIVE, hasFault: true }, { inSync: ['alpha'], behind: ['beta'] }],
   [
     'another origin',
     { bootstrap: { digest: 'g', author: 'beta', documentDigest: 'd' } },
@@ -96,6 +87,27 @@ it.each<[string, Changes, object]>([
 ])('a member with %s is treated accordingly', (_, beta, expected) => {
   const alpha = { ...lineage('one', 'two'), ...LIVE };
   expect(agree(pair(alpha, beta === LIVE ? alpha : beta))).toMatchObject({ partitionRole: 'primary', ...expected });
+});
+
+it.each<[string, Changes, object | undefined]>([
+  ['another version', lineage('one', 'other'), { first: 2, last: 2 }],
+  ['a further version of the same partition', lineage('one', 'two', 'three'), undefined],
+  [
+    'further versions of an older partition',
+    { ...lineage('one', 'two', 'three', 'four'), component: component(0) },
+    { first: 3, last: 4 },
+  ],
+  ['fewer versions of an older partition', { component: component(0) }, undefined],
+])('a member with %s saves exactly the versions that it would lose', (_, beta, expected) => {
+  const own = summary('beta', beta);
+  const empty = emptyState();
+  const state = {
+    ...empty,
+    committed: { ...empty.committed, lineage: [...own.lineage] },
+    primary: { ...empty.primary, component: own.component },
+  };
+  const source = summary('alpha', { ...lineage('one', 'two'), ...LIVE });
+  expect(divergenceOf({ state, isLive: false }, source, environment.digest)?.versions.parameters).toEqual(expected);
 });
 
 const names = { node: 'alpha', peer: 'beta' };
