@@ -49,7 +49,7 @@ function requireTools(): void {
   if (missing.length > 0) throw new Error(`Build tools are missing. Run: apt-get install ${missing.join(' ')}`);
 }
 
-/** The packages contain files from `node_modules`, so it matters which pnpm wrote them. */
+/** The packages contain files from `node_modules`, so it matters which program wrote them. */
 function requirePinnedPnpm(): void {
   const versionIn = (path: string) => /\bpnpm@([\d.]+)/u.exec(readFileSync(join(REPOSITORY, path), 'utf8'))?.[1];
   const [pinned, used] = ['deploy/pnpm', 'node_modules/.modules.yaml'].map(versionIn);

@@ -115,7 +115,7 @@ describe('pnpm release', SLOW, () => {
     await expect(attempt(key, 'refused', 'conda')).rejects.toThrow('docs/draft.md');
   });
 
-  it('refuses dependencies that another version of pnpm has installed', async () => {
+  it('refuses dependencies that were installed by another version of pnpm', async () => {
     const record = 'other/second/node_modules/.modules.yaml';
     await shell(`sed -i.saved 's/pnpm@[0-9.]*/pnpm@12.999.0/' ${record}`);
     onTestFinished(async () => void (await shell(`mv ${record}.saved ${record}`)));

@@ -5,7 +5,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { STABLE_COMMANDS, STABLE_FIELDS } from '@nyx/foundation/stable-interfaces';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFailed, vi } from 'vitest';
 import { createCertificate } from '../../api/test/openssl.ts';
 import { document } from '../../crm/test/core/two-nodes.ts';
 import { ManagerBed, reached } from '../../crm/test/io/managers-on-rings.ts';
@@ -134,6 +134,7 @@ describe('every command', { timeout: 60_000 }, () => {
   });
 
   it.each(LINES)('prints JSON, and changes only what its kind allows: %s', async (template) => {
+    onTestFailed(() => console.error(cluster.describe()));
     const stop = manager()
       .status()
       .verdict.problems.find(({ id }) => id.startsWith('stop'));
