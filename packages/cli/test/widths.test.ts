@@ -9,6 +9,7 @@ import { whatIfLines, whyLines, whyNotLines } from '../src/screens/reason-lines.
 import { statusScreen } from '../src/screens/status-screen.ts';
 import { formatTable } from '../src/screens/table.ts';
 import type { ScreenOptions } from '../src/screens/verdict-lines.ts';
+import { stepLines } from '../src/screens/verdict-lines.ts';
 import { plainStyles, stylesFor } from '../src/terminal.ts';
 
 const WIDTHS = Array.from({ length: 81 }, (_, more) => 40 + more);
@@ -78,4 +79,14 @@ it('a table fits a terminal, and keeps one line per row in a pipe', () => {
 it('reports a long sentence that starts with a command, but not the command alone', () => {
   const command = 'nyxctl cleanup web-server --node nyx-secondary';
   expect(tooWide(() => [command, `${command}, and wait`], [40])).toEqual(Array(2).fill(`40: ${command}, and wait`));
+});
+
+it('a command in the middle of a step has a line of its own', () => {
+  const text = 'If it is off, run: nyxctl node power-on db.example. If it has booted, run: systemctl start nyxd';
+  expect(stepLines(text, 80).map((line) => line.trim())).toEqual([
+    '→ If it is off, run:',
+    'nyxctl node power-on db.example',
+    'If it has booted, run:',
+    'systemctl start nyxd',
+  ]);
 });

@@ -40,10 +40,11 @@ export function verdictLines(
 }
 
 /** If a step needs several lines, its command starts a new one, so that it can be copied. */
-function stepLines(text: string, columns: number): string[] {
+export function stepLines(text: string, columns: number): string[] {
   const lines = hangingText('    → ', text, columns);
   if (lines.length === 1) return lines;
-  const parts = text.split(/(?<=:) (?=(?:nyx|system|journal)ctl )/);
+  // A command also ends its line, without the period of its sentence, so that the line can be pasted.
+  const parts = text.split(/(?<=:) ((?:nyx|system|journal)ctl .*?)(?:\. (?=[A-Z])|\.?$)/).filter((part) => part !== '');
   return parts.flatMap((part, index) => hangingText(index === 0 ? '    → ' : '      ', part, columns));
 }
 
