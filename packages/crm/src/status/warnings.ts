@@ -151,10 +151,7 @@ function unfencingWarnings({ state, configuration }: StatusInput): Warning[] {
   });
 }
 
-function deviceStep(
-  id: string,
-  { distrustReason, misreportedNodes, failsDespiteChecks, failedTestFor }: DeviceRecord,
-): NextStep {
+function deviceStep(id: string, { distrustReason, misreportedNodes, failsDespiteChecks }: DeviceRecord): NextStep {
   const test = { type: 'test-fencing' } as const;
   const cleanup = { type: 'cleanup' } as const;
   if (misreportedNodes?.length)
@@ -172,9 +169,10 @@ function deviceStep(
       t`Status checks of the fence device do not detect this failure. Make sure that the device's login account is allowed to control power, then run: nyxctl cleanup`,
       cleanup,
     );
-  if (failedTestFor?.length)
-    return nextStepOf(t`Repair the fence device, then run: nyxctl fence-device test ${id}`, test);
-  return nextStepOf(t`Repair the fence device. Nyx checks it every minute.`, test);
+  return nextStepOf(
+    t`Repair the fence device: check its network, and its address, user and password. To correct a secret on all nodes, use \`nyxctl secret set NAME\`. For a diagnosis, and after the repair, run: nyxctl fence-device test ${id}`,
+    test,
+  );
 }
 
 const fenceAddExample = (node: string): string =>

@@ -26,6 +26,7 @@ import { may } from '../../replicated/rules/authority.ts';
 import { isDurable } from '../../replicated/rules/durability.ts';
 import { powerOnDevice } from '../../replicated/rules/power-on.ts';
 import { canResetItself } from '../../replicated/rules/self-reset.ts';
+import { bansIn } from '../../replicated/state/agent-attributes.ts';
 import { type ConfiguredState, findNode } from '../../replicated/state/cluster-state.ts';
 import { listFailures } from '../../replicated/state/failures.ts';
 import type { StoredAcknowledgment } from '../../replicated/state/incidents.ts';
@@ -74,6 +75,8 @@ export interface HealthFacts {
   /** Whether this node continues alone because of `nyxctl recover`. */
   readonly isRecovered: boolean;
   readonly hasPeerWon: boolean;
+  /** Whether `crm_resource --ban` has banned any resource from a node. */
+  readonly hasBans: boolean;
   /** The code with which the members have refused this node. */
   readonly refusalCode: string | undefined;
   /** Returns the nodes on which a primitive has a failure, which a cleanup would clear. */
@@ -183,6 +186,7 @@ export function collectHealthFacts(input: StatusInput, status: HealthFacts['stat
     failedOn: (id) => [...new Set(byResource.get(id)?.map(({ node }) => node))].sort(),
     isFailed: (id, node) => findInstance(state, id, node)?.state === 'failed',
     hasPeerWon: hasPeerWon(input),
+    hasBans: bansIn(state.agentAttributes).length > 0,
     refusalCode: input.agreement?.refused.find(({ name }) => name === input.self.name)?.code,
     isAnswering: (service) => probeResultOf(state, service) === 'answered',
     probeProblems: view ? probeProblems(view, assessments) : [],

@@ -18,9 +18,17 @@ import { type StatedCondition, stateSentence } from './wording.ts';
 export const explainStep = (resource: string): NextStep =>
   nextStepOf(t`To see the details, run: nyxctl why ${resource}`, { type: 'explain', resource });
 
-/** A cleanup clears the failures on all nodes, so the step names each node that needs a repair. */
-export function cleanupStep({ failedOn }: HealthFacts, resource: string): NextStep {
+/**
+ * A cleanup clears the failures on all nodes, so the step names each node that needs a repair. It would also lift the bans
+ * on the other nodes, so with a ban the step is for one node at a time.
+ */
+export function cleanupStep({ failedOn, hasBans }: HealthFacts, resource: string): NextStep {
   const nodes = failedOn(resource);
+  const [node] = nodes;
+  if (hasBans && node !== undefined) {
+    const action = { type: 'cleanup', resource, node } as const;
+    return nextStepOf(t`Fix the cause on ${node}, then run: nyxctl cleanup ${resource} --node ${node}`, action);
+  }
   const text =
     nodes.length > 1
       ? t`Fix the cause on ${listedInFull(nodes)}, then run: nyxctl cleanup ${resource}`

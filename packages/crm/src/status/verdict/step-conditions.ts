@@ -23,7 +23,8 @@ export const withStepConditions = (facts: HealthFacts, problems: readonly Proble
       const hint = t`The cause may be another problem: ${withPeriod(suspect.summary)}`;
       return { ...problem, nextStep: { ...nextStep, text: joinSentences([hint, nextStep.text]) } };
     }
-    const resumption = unblocksResources(facts, problem) ? resumptionCaution() : null;
+    const resumption =
+      unblocksResources(facts, problem) || resumesRecovery(facts, problem) ? resumptionCaution() : null;
     const text = joinSentences([resumption ?? (restoresNode(problem) ? caution : null), nextStep.text]);
     const blocker = blockerOf(problem);
     if (blocker) {
@@ -50,6 +51,8 @@ function blockersIn(facts: HealthFacts, problems: readonly ProblemDraft[]) {
   const unstored = facts.canStoreCommands ? undefined : unwritable;
   const unrecorded = problems.find((each) => hasCode(each, 'NYX_CLUSTER_WITNESS_NOT_RECORDED'));
   const uncleared = problems.find(({ nextStep }) => nextStep?.action?.type === 'cleanup' && nextStep.action.resource);
+  const ban = problems.find((each) => hasCode(each, 'NYX_CLUSTER_RESOURCE_BANNED'));
+  const fullDisk = problems.find((each) => hasCode(each, 'NYX_CLUSTER_DISK_FULL'));
   const absence = isPermitted('commit')
     ? undefined
     : problems.find(
@@ -61,6 +64,8 @@ function blockersIn(facts: HealthFacts, problems: readonly ProblemDraft[]) {
   return ({ kind, code, nextStep, needsChange }: ProblemDraft): ProblemDraft | undefined => {
     // The absent node could win at the witness with outdated data.
     if (kind === 'node' && code === undefined) return facts.isRecovered ? unrecorded : undefined;
+    // The step overwrites the configuration file, which would be left empty.
+    if (code === ('NYX_CLUSTER_SETTINGS_PENDING' satisfies NyxErrorCode)) return fullDisk ?? unwritable;
     const { type, node, resource } = nextStep?.action ?? {};
     // The end of cluster-wide maintenance mode fences a lost node first.
     if (type === 'end-maintenance' && !node && !resource && absence?.kind === 'node' && isPermitted('fence'))
@@ -70,6 +75,7 @@ function blockersIn(facts: HealthFacts, problems: readonly ProblemDraft[]) {
     if (type === 'recover' && kind !== 'quorum') return unstored;
     // A cleanup of everything would also clear the failures that have not been repaired.
     if (type === 'cleanup' && !resource) return absence ?? unstored ?? uncleared;
+    if (type === 'cleanup' && !node) return absence ?? unstored ?? ban;
     return type === 'cleanup' || type === 'restart' ? (absence ?? unstored) : undefined;
   };
 }
@@ -85,6 +91,15 @@ const unblocksResources = ({ status }: HealthFacts, problem: ProblemDraft): bool
     ({ state, activeOn }) => state === 'blocked' && activeOn.some((node) => problem.nodes?.includes(node)),
   );
 
+/** The cleanup of a failed stop, or of a service that still answers, lets the waiting stops proceed. */
+function resumesRecovery({ status, isFailed }: HealthFacts, { kind, state, code, nextStep }: ProblemDraft): boolean {
+  const { type, resource } = nextStep?.action ?? {};
+  // A problem with a code states its own risk.
+  if (type !== 'cleanup' || !resource || code !== undefined) return false;
+  if (kind === 'outage' && state === 'degraded') return true;
+  return status.failures.some(({ operation, node }) => operation === 'stop' && isFailed(resource, node));
+}
+
 function returnCaution({ status, assessments, configuration }: HealthFacts): string | null {
   if (!configuration || ![...assessments.values()].some(({ health }) => health.is === 'up')) return null;
   const lost = status.nodes.flatMap(({ name, state }) => (state === 'lost' ? name : []));
@@ -93,7 +108,7 @@ function returnCaution({ status, assessments, configuration }: HealthFacts): str
   return mayMoveBack(configuration) ? t`This step can move a service back, which interrupts it.` : null;
 }
 
-/** The status runs no scheduler, so it only compares the location scores of each resource with the lowest stickiness. */
+/** The status runs no scheduler. It compares each resource's location scores, plus all advisory colocations, with the lowest stickiness. */
 const mayMoveBack = memoized((configuration: ClusterConfiguration): boolean => {
   const stickiness = placedPrimitives(configuration)
     .filter(({ clone }) => !clone)
@@ -104,7 +119,10 @@ const mayMoveBack = memoized((configuration: ClusterConfiguration): boolean => {
   const totals = [...Map.groupBy(preferences, ({ resource }) => resource).values()].map((own) =>
     own.reduce((sum, { score, scoreAttribute }) => sum + (scoreAttribute ? SCORE_INFINITY : Math.abs(score)), 0),
   );
-  return stickiness <= 0 || totals.some((total) => total >= stickiness);
+  const advisory = configuration.constraints
+    .flatMap((each) => (each.kind === 'colocation' && Math.abs(each.score) < SCORE_INFINITY ? each.score : []))
+    .reduce((sum, score) => sum + Math.abs(score), 0);
+  return [0, ...totals].some((total) => total + advisory >= stickiness);
 });
 
 /** An unfit node refuses standby, so only fencing frees it for a repair. Returns `null` unless all that it runs is taken over. */
