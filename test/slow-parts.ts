@@ -52,6 +52,7 @@ export const MINUTES: Readonly<Record<string, number>> = {
   'packages/api/test/sessions.test.ts': 1,
   'packages/cli/test/automation.test.ts': 1,
   'packages/cli/test/commands.test.ts': 1,
+  'packages/crm/test/agent-programs/replication.test.ts': 1,
   'test/tidy/tidy.test.ts': 1,
 };
 const DEFAULT_MINUTES = 0.5;

@@ -107,7 +107,8 @@ it.each<[string, Changes, object | undefined]>([
     primary: { ...empty.primary, component: own.component },
   };
   const source = summary('alpha', { ...lineage('one', 'two'), ...LIVE });
-  expect(divergenceOf({ state, isLive: false }, source, environment.digest)?.versions.parameters).toEqual(expected);
+  const divergence = divergenceOf({ state, isLive: false }, source, environment.digest);
+  expect(divergence?.versions).toEqual(expected && { code: 'versions', parameters: expected });
 });
 
 const names = { node: 'alpha', peer: 'beta' };
