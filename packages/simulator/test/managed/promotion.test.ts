@@ -297,6 +297,26 @@ describe('clone instances', () => {
     expect(notifications).toEqual(['node-1 post stop']);
   });
 
+  it.each([
+    ['during', 500],
+    ['after', 5000],
+  ])('learn at a restart of a promoted instance whose probe ends %s their stop', (_when, probeMs) => {
+    let isArmed = false;
+    const promoted: unknown[] = [];
+    const cluster = started({
+      agent({ kind, resource, notify }, node) {
+        if (!isArmed || resource !== DATA) return null;
+        if (kind === 'probe') return node === 'node-1' ? { durationMs: probeMs } : { exitCode: 1 };
+        if (kind === 'start') promoted.push(notify?.lists.promoted.map((each) => each.node));
+        return kind === 'stop' ? { durationMs: 1000 } : null;
+      },
+    });
+    isArmed = true;
+    cluster.ask('node-1', { type: 'cleanup', resource: null, node: null });
+    cluster.settle();
+    expect(promoted).toEqual([['node-1']]);
+  });
+
   it('whose notify operation fails do not block other operations', () => {
     const cluster = started({ agent: ({ kind }) => (kind === 'notify' ? { exitCode: 1 } : null) });
     cluster.expectService('node-1');

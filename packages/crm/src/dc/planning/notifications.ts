@@ -18,7 +18,7 @@ import { isNotified } from '../../replicated/model/clone-model.ts';
 import { isNotifiedOperation } from '../../replicated/rules/post-notifications.ts';
 import { type ClusterState, type ConfiguredState, isNodeOnline } from '../../replicated/state/cluster-state.ts';
 import { findInstance, type Instance, type InstanceKey } from '../../replicated/state/instance.ts';
-import { mayRun, operationsInFlight } from '../../replicated/state/instance-queries.ts';
+import { isSuspected, mayRun, operationsInFlight } from '../../replicated/state/instance-queries.ts';
 import { continueLists, listsOf } from './instance-lists.ts';
 
 /** The order in which the operations of a clone run. */
@@ -150,13 +150,18 @@ function advanceRound(part: CloneWork, known: NotificationProgress, round: Round
 
 function beginNext(part: CloneWork, known: NotificationProgress | null): CloneStep {
   const { state, configuration, plan, clone, names, wanted, recipients } = part;
-  const { triggers } = state.transition;
-  const before = known?.triggers === triggers ? known : null;
+  const before = known?.triggers === state.transition.triggers ? known : null;
+  // New lists lack an instance that awaits its probe. If later rounds kept them, a restarted replica would be told that
+  // there is no promoted instance, and would not replicate.
+  const noticeWith = (lists: InstanceLists) => {
+    const triggers = before === null && isAwaitingProbe(part) ? null : state.transition.triggers;
+    return { clone: clone.id, triggers, lists };
+  };
   const late = dueNotifications(part);
   if (late[0]) {
     const round: Round = { operation: late[0].operation, phase: 'after', instances: [] };
     const lists = before?.lists ?? listsOf(configuration, clone, plan);
-    return { notice: { clone: clone.id, triggers, lists, round }, toSend: late, begun: [] };
+    return { notice: { ...noticeWith(lists), round }, toSend: late, begun: [] };
   }
   const fencedAs = (kind: 'demote' | 'stop'): InstanceKey[] =>
     recipients.length === 0 ? [] : instancesWhere(state, names, (each) => each.fencingNotifications.includes(kind));
@@ -168,16 +173,21 @@ function beginNext(part: CloneWork, known: NotificationProgress | null): CloneSt
   const now = listsOf(configuration, clone, plan);
   const lists = before ? continueLists(before.lists, now) : now;
   if (fenced.length > 0 || operation === undefined) {
-    const notice = { clone: clone.id, triggers, lists: { ...lists, [implied]: [...lists[implied], ...fenced] } };
+    const notice = noticeWith({ ...lists, [implied]: [...lists[implied], ...fenced] });
     const round: Round = { operation: implied, phase: 'after', instances: fenced };
     return { notice: { ...notice, round }, toSend: notifyAll(part, 'post', implied, notice.lists), begun: [] };
   }
-  const notice = { clone: clone.id, triggers, lists };
+  const notice = noticeWith(lists);
   const actions = wanted.filter(({ kind }) => kind === operation);
   if (recipients.length === 0) return carryOut(notice, operation, actions);
   const round: Round = { operation, phase: 'before', instances: placesOfActions(actions) };
   return { notice: { ...notice, round }, toSend: notifyAll(part, 'pre', operation, lists), begun: [] };
 }
+
+const isAwaitingProbe = ({ state, names }: CloneWork): boolean =>
+  instancesWhere(state, names, (each) => isSuspected(each) || each.pending.some(({ kind }) => kind === 'probe')).some(
+    ({ node }) => isNodeOnline(state, node),
+  );
 
 const placesOfActions = (actions: readonly GraphAction[]): InstanceKey[] =>
   actions.flatMap(({ recordedAs, node }) =>

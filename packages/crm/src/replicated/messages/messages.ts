@@ -264,8 +264,11 @@ export const NotDurable = Type.Object({ type: Type.Literal('not-durable'), comma
 /** The progress of a clone's notifications; see `dc/planning/notifications.ts`. */
 export const NotificationProgress = Type.Object({
   clone: Name,
-  /** The transition's `triggers` when the lists were built. They are rebuilt after a new trigger. */
-  triggers: Count,
+  /**
+   * The transition's `triggers` when the lists were built. They are rebuilt after a new trigger. `null` if the role of an
+   * instance was not known then, so that they serve only one round.
+   */
+  triggers: Nullable(Count),
   lists: InstanceLists,
   round: Nullable(
     Type.Object({
