@@ -16,7 +16,9 @@ it('one of two nodes does not acknowledge a request, because its peer may fence 
 
 it('a request that two of three nodes have acknowledged survives the restart of their managers', () => {
   const cluster = Scene.started({ nodeCount: 3, document: document('', 3), deviceWorks: () => false });
-  cluster.expectService('node-1');
+  cluster.write('node-2', { scope: 'ban', owner: 'node-2', name: 'web', value: 'true', delayMs: null });
+  cluster.runFor(2000);
+  expect(cluster.warnings('node-3')).toContain('NYX_CLUSTER_RESOURCE_BANNED');
   let isAnswered = false;
   cluster.cluster.addChecker({
     property: 'no property: this checker only listens for replies',
@@ -31,9 +33,11 @@ it('a request that two of three nodes have acknowledged survives the restart of 
     },
   });
   cluster.cut('node-3');
-  const request = cluster.submit('node-1', { type: 'move', resource: 'service', node: 'node-2' });
+  const request = cluster.submit('node-1', { type: 'cleanup', resource: 'web', node: 'node-2' });
   cluster.runUntil(() => isAnswered);
   expect(request.answer).toHaveProperty('acceptance');
   cluster.settle();
-  cluster.expectService('node-2');
+  const events = cluster.host('node-3').manager?.reporting.journal;
+  expect(events).toContainEqual(expect.objectContaining({ code: 'failures-cleared' }));
+  expect(cluster.warnings('node-3')).not.toContain('NYX_CLUSTER_RESOURCE_BANNED');
 });
