@@ -81,15 +81,20 @@ export function essentialMembers(
   return wanted.some(({ meta }) => meta.critical) ? wanted.filter(({ meta }) => meta.critical) : wanted;
 }
 
+/** The longest outage that a client probe can miss, as the guarantees state. */
+const PROBE_MISSES_MS = 7000;
+
 /** True if the primitive does not serve on the host, and the cluster has had the time to detect that. */
 function isDetectablyDown(sample: Sample, host: ManagedHost, placed: PlacedPrimitive): boolean {
   const { history } = sample;
   if (servesOn(host, placed)) return false;
-  if (!host.manager) return history.hasSpread();
+  const { changedMs, reportedMs, report } = history.instance(host, placed.primitive.id);
+  // In maintenance mode, a service outlives its manager. Only the client probe can then notice a later crash.
+  const isLeftRunning = host.isPowered && sample.status.overrides.some(({ kind }) => kind === 'maintenance');
+  if (!host.manager) return history.hasSpread(isLeftRunning ? changedMs + PROBE_MISSES_MS : 0);
   const { monitors, start } = placed.primitive.operations;
   // `on-fail: ignore` declares that the resource counts as running.
   if ([start, ...(monitors ?? [])].some(({ onFail }) => onFail === 'ignore')) return false;
-  const { changedMs, reportedMs, report } = history.instance(host, placed.primitive.id);
   if (!placed.clone && report === 'stopped' && reportedMs >= changedMs) return history.hasSpread(reportedMs);
   if (!monitors?.length || !canObserve(sample)) return false;
   const intervalMs = Math.max(...monitors.map((monitor) => monitor.intervalMs));
