@@ -22,7 +22,7 @@ import { unmanagedRefusal } from '../../replicated/apply/commands/overrides.ts';
 import type { NodeCondition } from '../../replicated/machines/node-machine.ts';
 import { seqAt } from '../../replicated/reporting/journal.ts';
 import { type LinkOutage, linkOutages } from '../../replicated/reporting/link-outages.ts';
-import { may } from '../../replicated/rules/authority.ts';
+import { may, wouldHaveQuorum } from '../../replicated/rules/authority.ts';
 import { isDurable } from '../../replicated/rules/durability.ts';
 import { powerOnDevice } from '../../replicated/rules/power-on.ts';
 import { canResetItself } from '../../replicated/rules/self-reset.ts';
@@ -71,6 +71,8 @@ export interface HealthFacts {
   readonly isUnmanaged: (resource: string) => boolean;
   /** Whether enough members can write a command to disk. */
   readonly canStoreCommands: boolean;
+  /** Whether the members have enough votes to change the configuration. A recovery does not replace them. */
+  readonly canConfigure: boolean;
   readonly isPermitted: (intent: 'commit' | 'fence') => boolean;
   /** Whether this node continues alone because of `nyxctl recover`. */
   readonly isRecovered: boolean;
@@ -183,6 +185,7 @@ export function collectHealthFacts(input: StatusInput, status: HealthFacts['stat
     ...permissionsOf(input, status),
     isRecovered: Boolean(input.isRecovered),
     canStoreCommands: canStoreCommands(input),
+    canConfigure: configuration === null || wouldHaveQuorum(configuration, { voters: input.members }),
     failedOn: (id) => [...new Set(byResource.get(id)?.map(({ node }) => node))].sort(),
     isFailed: (id, node) => findInstance(state, id, node)?.state === 'failed',
     hasPeerWon: hasPeerWon(input),

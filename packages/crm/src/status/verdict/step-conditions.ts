@@ -53,6 +53,7 @@ function blockersIn(facts: HealthFacts, problems: readonly ProblemDraft[]) {
   const uncleared = problems.find(({ nextStep }) => nextStep?.action?.type === 'cleanup' && nextStep.action.resource);
   const ban = problems.find((each) => hasCode(each, 'NYX_CLUSTER_RESOURCE_BANNED'));
   const fullDisk = problems.find((each) => hasCode(each, 'NYX_CLUSTER_DISK_FULL'));
+  const missingVote = facts.canConfigure ? undefined : problems.find(({ kind, code }) => kind === 'node' && !code);
   const absence = isPermitted('commit')
     ? undefined
     : problems.find(
@@ -71,7 +72,7 @@ function blockersIn(facts: HealthFacts, problems: readonly ProblemDraft[]) {
     if (type === 'end-maintenance' && !node && !resource && absence?.kind === 'node' && isPermitted('fence'))
       return unwritable;
     if (needsChange || type === 'start' || type === 'unstandby' || type === 'end-maintenance')
-      return absence ?? unwritable;
+      return absence ?? unwritable ?? (needsChange ? missingVote : undefined);
     if (type === 'recover' && kind !== 'quorum') return unstored;
     // A cleanup of everything would also clear the failures that have not been repaired.
     if (type === 'cleanup' && !resource) return absence ?? unstored ?? uncleared;
@@ -133,8 +134,15 @@ function fencingStep(facts: HealthFacts, unfit: ProblemDraft, problems: readonly
   const held = [...assessments].flatMap(([id, { nodes }]) => (nodes.length === 1 && nodes[0] === node ? id : []));
   const isCovered = held.length > 0 && held.every((id) => takeovers.successors.has(id));
   if (!status.settled || !isSteady || !isCovered || !canFence(node)) return null;
+  // The last check of a device can be minutes old, and a requested fencing that fails blocks all recovery.
+  const tests = status.fencing.devices
+    .filter(({ targets }) => targets.includes(node))
+    .map(({ id }) => t`Do not fence ${node} unless \`nyxctl fence-device test ${id}\` passes.`);
   return nextStepOf(
-    t`If ${node} cannot be repaired while it runs, fence it, which interrupts ${listed(servicesWith(held))} until another node has taken over: nyxctl node fence ${node} --confirm=${node}`,
+    joinSentences([
+      ...tests.slice(0, 1),
+      t`If ${node} cannot be repaired while it runs, fence it, which interrupts ${listed(servicesWith(held))} until another node has taken over: nyxctl node fence ${node} --confirm=${node}`,
+    ]),
     { type: 'fence', node },
   );
 }

@@ -9,7 +9,7 @@ import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { LastingFaults } from './lasting-faults.ts';
 import type { Operators } from './operators.ts';
-import { commandOf, isCommandConditional, isPostponed, type Task, tasksOf } from './step-reading.ts';
+import { commandOf, failsRequiredTest, isCommandConditional, isPostponed, type Task, tasksOf } from './step-reading.ts';
 
 /** How often an operator reads the status. */
 export const LOOK_MS = 2500;
@@ -85,7 +85,7 @@ export class StatusOperator {
     const tasks = tasksOf(problem);
     const isAlternative = action?.type === 'fence' || tasks.some(({ task }) => task === 'start');
     const prefersCommand = action?.type !== 'recover' || this.#means.prefersRecovery;
-    if (isAlternative && prefersCommand && command()) {
+    if (isAlternative && prefersCommand && command() && !failsRequiredTest(cluster, problem)) {
       run();
       // The rest of the step says what to do if the host boots, but does not rejoin.
       if (action?.type === 'power-on') this.#shown.set(keyOf(problem), { looks: -5, isFollowed: false });

@@ -53,6 +53,15 @@ export const isPostponed = ({ nextStep }: HealthProblem): boolean => nextStep?.t
 export const isCommandConditional = ({ nextStep }: HealthProblem): boolean =>
   nextStep?.text.includes('If failover stays blocked') === true;
 
+/** Whether the step makes its fencing depend on the test of a device, and that test fails. */
+export function failsRequiredTest(cluster: ManagedCluster, { nextStep }: HealthProblem): boolean {
+  const [, target, device = ''] =
+    /Do not fence (\S+) unless `nyxctl fence-device test (\S+)`/.exec(nextStep?.text ?? '') ?? [];
+  if (target === undefined) return false;
+  const testers = cluster.hosts.filter(({ name, answers }) => answers && name !== target);
+  return !testers.some((host) => cluster.devices.isReachable(host, target, [{ device }]));
+}
+
 /** Whether the problem names a recovery as a way out. One that can lose data is never the action of the step. */
 export const offersRecovery = ({ nextStep, details }: HealthProblem): boolean =>
   /run: nyxctl recover|"Recover a node that cannot win"/.test(`${nextStep?.text} ${details}`);
