@@ -24,6 +24,8 @@ export class AttributeHandler {
   /** The state object that was last seen, and its attributes. */
   #state: ClusterState | null = null;
   #table: AttributeTable = [];
+  /** The attributes when this member last belonged to a primary partition, or adopted a state. */
+  #base: AttributeTable = [];
   /** The attribute names whose dampening timer is running. */
   readonly #delayed = new Set<string>();
 
@@ -54,6 +56,7 @@ export class AttributeHandler {
     const { inSync, state } = replica;
     if (!inSync) return;
     if (this.#state !== null && this.#state !== state) this.#restore(state, effects);
+    if (this.#state !== state || replica.isPrimary) this.#base = state.agentAttributes;
     this.#state = state;
     this.#table = state.agentAttributes;
     if (state.dc !== this.#self) return;
@@ -67,7 +70,7 @@ export class AttributeHandler {
 
   /** Sends this node's attributes again after the state was replaced: the other partition has outdated values. */
   #restore(state: ClusterState, effects: Effects): void {
-    const changes = changesToRestore(this.#table, state.agentAttributes, this.#self);
+    const changes = changesToRestore({ ours: this.#table, theirs: state.agentAttributes, base: this.#base }, this.#self);
     if (changes.length > 0) effects.send.push({ type: 'attributes', writeId: null, changes });
   }
 

@@ -65,6 +65,18 @@ describe('attributes written by agents', () => {
     expect([kept, ended].map((each) => cluster.read('node-1', each))).toEqual(['5', null]);
   });
 
+  it('keep a permanent value that the partitioned node wrote, and one that the others wrote for it', () => {
+    const own = attribute('permanent', 'db-version', '1', 'node-3');
+    const judged = attribute('permanent', 'db-data-status', 'STREAMING', 'node-3');
+    const added = attribute('permanent', 'db-lag', 'unknown', 'node-3');
+    const cluster = withNodeApart(own, judged);
+    cluster.write('node-3', { ...own, value: '2' });
+    cluster.write('node-1', { ...judged, value: 'DISCONNECT' }, added);
+    cluster.heal();
+    cluster.settle();
+    expect([own, judged, added].map((each) => cluster.read('node-3', each))).toEqual(['2', 'DISCONNECT', 'unknown']);
+  });
+
   it('are not rolled back when written while the node is rejoining', () => {
     const score = attribute('transient', 'master-db', '0', 'node-3');
     const cluster = withNodeApart(score);

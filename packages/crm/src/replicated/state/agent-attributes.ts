@@ -85,14 +85,28 @@ export const withoutUnconfigured = (
     return (isOfNode(entry) ? nodes : resources).includes(entry.owner);
   });
 
-/** Returns the changes that make the attributes of `node` in `theirs` equal to those in `ours`. */
-export function changesToRestore(ours: AttributeTable, theirs: AttributeTable, node: string): AttributeChange[] {
+/** The tables of a member that adopts the state of another partition. */
+export interface MergedTables {
+  readonly ours: AttributeTable;
+  readonly theirs: AttributeTable;
+  /** This member's table when it last belonged to a primary partition, or adopted a state. */
+  readonly base: AttributeTable;
+}
+
+/**
+ * Returns the changes that bring the own values of `node` into `theirs`.
+ *
+ * Only the node knows its transient attributes. Any other attribute is restored only if it has changed since `base`,
+ * because an operator may have cleared a ban meanwhile, or a primary database may have marked this replica as stale.
+ */
+export function changesToRestore({ ours, theirs, base }: MergedTables, node: string): AttributeChange[] {
   const isOwn = (entry: AgentAttribute): boolean => isOfNode(entry) && entry.owner === node;
-  const gone = theirs.filter((entry) => isOwn(entry) && !findAttribute(ours, entry));
-  const other = ours.filter((entry) => isOwn(entry) && findAttribute(theirs, entry)?.value !== entry.value);
-  return [...gone.map((entry) => ({ ...entry, value: null })), ...other].map(
-    ({ scope, owner, name, value, delayMs }) => ({ scope, owner, name, value, delayMs }),
-  );
+  const differsIn = (table: AttributeTable, entry: AgentAttribute): boolean =>
+    (findAttribute(table, entry)?.value ?? null) !== entry.value;
+  const gone = theirs.filter((entry) => !findAttribute(ours, entry)).map((entry) => ({ ...entry, value: null }));
+  return [...gone, ...ours]
+    .filter((entry) => isOwn(entry) && differsIn(theirs, entry) && (endsWithNode(entry) || differsIn(base, entry)))
+    .map(({ scope, owner, name, value, delayMs }) => ({ scope, owner, name, value, delayMs }));
 }
 
 /** The bans that agents have set. */
