@@ -52,7 +52,7 @@ export function enterPartition(context: ApplyContext, entry: PartitionEntry): vo
   for (const node of source.nodes) nodeRecord(state, node.name, node.id);
   if (!agreement.live) {
     dropUnacknowledged(state, source, summaries);
-    beginFromDisk(state);
+    beginFromDisk(state, bootedMembers(state, entry).length > 0);
   }
   const sole = summaries.find(
     ({ cameFrom, name, component: { members } }) => cameFrom === null && members.length === 1 && members[0] === name,
@@ -112,21 +112,23 @@ function markDivergedUncertain({ state, ringSeq }: ApplyContext, { inSync }: Agr
   for (const node of state.nodes) if (isOnline(node) && !inSync.includes(node.name)) node.uncertain = true;
 }
 
+/** Returns the members whose hosts have booted since the state last recorded them. */
+const bootedMembers = (state: ClusterState, { present, summaries }: PartitionEntry): string[] =>
+  present
+    .map(({ name }) => name)
+    .filter((name) => {
+      const boot = findNode(state, name)?.boot ?? null;
+      return boot !== null && summaries.some((summary) => summary.name === name && summary.boot !== boot);
+    });
+
 /**
  * Logs that the cluster has restarted. No member was left to log the loss of the last member, so this event represents
  * the gap and is the cause of the first actions.
  */
-function logClusterRestart(
-  { state, writer }: ApplyContext,
-  { present, summaries, areOthersOff }: PartitionEntry,
-): void {
+function logClusterRestart({ state, writer }: ApplyContext, entry: PartitionEntry): void {
   if (state.committed.bootstrap === null) return;
-  const members = present.map(({ name, id }) => nodeRecord(state, name, id));
-  const booted = members
-    .filter(
-      ({ name, boot }) => boot !== null && summaries.some((summary) => summary.name === name && summary.boot !== boot),
-    )
-    .map(({ name }) => name);
+  const { present: members, areOthersOff } = entry;
+  const booted = bootedMembers(state, entry);
   writeEntry(state, writer, () => ({
     code: booted.length > 0 ? 'cluster-rebooted' : 'cluster-restarted',
     parameters: { nodes: booted.length > 0 ? booted : members.map(({ name }) => name), areOthersOff },

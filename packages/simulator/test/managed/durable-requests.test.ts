@@ -1,6 +1,7 @@
 /** Tests when a request is acknowledged that one node has not received. See decision 0025. */
-import { expect, it } from 'vitest';
-import { document } from './documents.ts';
+import type { ClusterCommand } from '@nyx/crm/core';
+import { describe, expect, it } from 'vitest';
+import { document, GROUP } from './documents.ts';
 import { Scene } from './scene.ts';
 
 it('one of two nodes does not acknowledge a request, because its peer may fence it', () => {
@@ -14,30 +15,67 @@ it('one of two nodes does not acknowledge a request, because its peer may fence 
   expect(request.answer ?? {}).not.toHaveProperty('acceptance');
 });
 
-it('a request that two of three nodes have acknowledged survives the restart of their managers', () => {
-  const cluster = Scene.started({ nodeCount: 3, document: document('', 3), deviceWorks: () => false });
-  cluster.write('node-2', { scope: 'ban', owner: 'node-2', name: 'web', value: 'true', delayMs: null });
-  cluster.runFor(2000);
-  expect(cluster.warnings('node-3')).toContain('NYX_CLUSTER_RESOURCE_BANNED');
-  let isAnswered = false;
-  cluster.cluster.addChecker({
-    property: 'no property: this checker only listens for replies',
-    evaluations: 0,
-    onStep(_host, _input, { replies }) {
-      if (replies.length === 0) return;
-      cluster.cluster.queue.after(0, () => {
-        isAnswered = true;
-        for (const name of ['node-1', 'node-2']) cluster.restartManager(name);
-        cluster.heal();
-      });
-    },
+describe('a request that two of three nodes have acknowledged', () => {
+  const MOVE: ClusterCommand = { type: 'move', resource: 'service', node: 'node-2' };
+  const started = () => Scene.started({ nodeCount: 3, document: document('', 3), deviceWorks: () => false });
+  const restartManagers = (cluster: Scene): void => {
+    for (const name of ['node-1', 'node-2']) cluster.restartManager(name);
+  };
+
+  /** Sends the command while node-3 is partitioned, and lets `fault` happen at the moment of the reply. */
+  function acknowledgeBefore(cluster: Scene, command: ClusterCommand, fault: (cluster: Scene) => void): void {
+    let isAnswered = false;
+    cluster.cluster.addChecker({
+      property: 'no property: this checker only listens for replies',
+      evaluations: 0,
+      onStep(_host, _input, { replies }) {
+        if (replies.length === 0) return;
+        cluster.cluster.queue.after(0, () => {
+          isAnswered = true;
+          fault(cluster);
+          cluster.heal();
+        });
+      },
+    });
+    cluster.cut('node-3');
+    const request = cluster.submit('node-1', command);
+    cluster.runUntil(() => isAnswered);
+    expect(request.answer).toHaveProperty('acceptance');
+    cluster.settle();
+  }
+
+  it('moves the service although their managers restart', () => {
+    const cluster = started();
+    cluster.expectService('node-1');
+    acknowledgeBefore(cluster, MOVE, restartManagers);
+    cluster.expectService('node-2');
   });
-  cluster.cut('node-3');
-  const request = cluster.submit('node-1', { type: 'cleanup', resource: 'web', node: 'node-2' });
-  cluster.runUntil(() => isAnswered);
-  expect(request.answer).toHaveProperty('acceptance');
-  cluster.settle();
-  const events = cluster.host('node-3').manager?.reporting.journal;
-  expect(events).toContainEqual(expect.objectContaining({ code: 'failures-cleared' }));
-  expect(cluster.warnings('node-3')).not.toContain('NYX_CLUSTER_RESOURCE_BANNED');
+
+  it('restarts the service once although their managers restart', () => {
+    const cluster = started();
+    const before = cluster.log.length;
+    acknowledgeBefore(cluster, { type: 'restart', resource: 'service' }, restartManagers);
+    expect(cluster.log.slice(before).filter((line) => /^(start|stop) /.test(line))).toEqual([
+      ...GROUP.toReversed().map((resource) => `stop ${resource} node-1`),
+      ...GROUP.map((resource) => `start ${resource} node-1`),
+    ]);
+  });
+
+  it.each(['node-2', 'node-3'])('ends a ban on %s although their managers restart', (node) => {
+    const cluster = started();
+    cluster.write(node, { scope: 'ban', owner: node, name: 'web', value: 'true', delayMs: null });
+    cluster.runFor(2000);
+    expect(cluster.warnings('node-3')).toContain('NYX_CLUSTER_RESOURCE_BANNED');
+    acknowledgeBefore(cluster, { type: 'cleanup', resource: 'web', node }, restartManagers);
+    expect(cluster.warnings('node-3')).not.toContain('NYX_CLUSTER_RESOURCE_BANNED');
+  });
+
+  it('does not decide the placement after all hosts have lost power', () => {
+    const cluster = started();
+    acknowledgeBefore(cluster, MOVE, () => {
+      cluster.kill('node-1', 'node-2', 'node-3');
+      cluster.boot();
+    });
+    cluster.expectService('node-1');
+  });
 });

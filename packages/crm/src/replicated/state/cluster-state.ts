@@ -273,7 +273,7 @@ const PrimaryRecord = Type.Object({
   survivorOnDisk: TextOrNull,
 });
 
-/** The work in progress. All of it ends together, when the cluster settles or all managers restart. */
+/** The work in progress. It ends when the cluster settles. Only moves and restarts survive a restart of all managers. */
 const Transition = Type.Object({
   /** How many faults and commands have called for new work. See {@link unsettle}. */
   triggers: Num,

@@ -90,12 +90,16 @@ export function applyCaughtUp(context: ApplyContext, operations: readonly Dispat
 }
 
 /**
- * Prepares a state that was loaded from disk because no member has live state. All work in progress has ended. A
+ * Prepares a state that was loaded from disk because no member has live state. The actions in progress have ended. A
  * resource that was recorded as running may still be running. A resource that was recorded as stopped may have been
  * started since, because the disk is written shortly after the action.
+ *
+ * Moves and restarts were acknowledged, so they continue, unless a member's host has booted since. After a power failure,
+ * a move must not overrule the agents about which replica has the latest data.
  */
-export function beginFromDisk(state: ClusterState): void {
-  state.transition = noTransition();
+export function beginFromDisk(state: ClusterState, hasHostBooted: boolean): void {
+  const { moves, restarts } = state.transition;
+  state.transition = { ...noTransition(), ...(!hasHostBooted && { moves, restarts }) };
   state.blocked = [];
   state.takeoverGaps = null;
   state.probes = [];
