@@ -7,6 +7,7 @@ export {
   type PlacedPrimitive,
   placedPrimitives,
   powerLevels,
+  primitiveOf,
   settingsOfNode,
   stoppingBefore,
 } from '@nyx/config';
@@ -40,6 +41,7 @@ export { isMember, isOnline } from './replicated/machines/node-machine.ts';
 export { type AttributeChange, deliveryOf, type MessageBody } from './replicated/messages/messages.ts';
 export { Replica } from './replicated/replica.ts';
 export { reportingOf } from './replicated/reporting/journal.ts';
+export { relatedTo } from './replicated/rules/removal.ts';
 export { findAttribute } from './replicated/state/agent-attributes.ts';
 export type { ClusterState } from './replicated/state/cluster-state.ts';
 export { documentRevisions } from './replicated/state/document-revisions.ts';

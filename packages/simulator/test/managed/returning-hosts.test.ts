@@ -1,5 +1,8 @@
 /** Tests that a host's return stops nothing by itself, also if its resources were taken over without fencing. */
+import { operationsInFlight } from '@nyx/crm/core';
+import { assert } from '@nyx/foundation';
 import { describe, expect, it } from 'vitest';
+import { ReturnsStopNothing } from '../../src/managed/checkers/harmless-returns.ts';
 import { DATA, type DocumentTerms } from '../../src/managed/world/documents.ts';
 import { document, GROUP } from './documents.ts';
 import { Scene, type SceneOptions } from './scene.ts';
@@ -175,4 +178,34 @@ it('an outdated record still blocks a start until the returned host has been pro
   const from = scene.log.length;
   scene.runFor(20_000);
   expect(scene.log.slice(from)).toEqual(['stop web node-2']);
+});
+
+describe('with a ban by an agent', () => {
+  /** Returns a cluster in which node-1 is off, and node-2 runs all but the `banned` resource. */
+  function withBan(banned: string): Scene {
+    const scene = started({ resources: `  other: { ${DUMMY} }\n` });
+    scene.kill('node-1');
+    takeOver(scene);
+    scene.write('node-2', { scope: 'ban', owner: 'node-2', name: banned, value: 'true', delayMs: null });
+    scene.runFor(4 * AGENT_MS);
+    return scene;
+  }
+
+  it('the group of the banned resource moves to the returning host, and nothing else stops', () => {
+    const scene = withBan('web');
+    expect(interruptionsByReturn(scene)).toEqual(['stop address node-2', 'stop disk node-2']);
+    scene.expectService('node-1');
+  });
+
+  it('the checker still reports the stop of an unrelated resource', () => {
+    const scene = withBan('web');
+    const checker = new ReturnsStopNothing(scene.cluster);
+    scene.cluster.addChecker(checker);
+    scene.runFor(30_000);
+    scene.boot('node-1');
+    awaitOperation(scene, 'stop address');
+    const [stop] = operationsInFlight(scene.core('node-2').state).filter(({ kind }) => kind === 'stop');
+    assert(stop, 'no stop is in flight');
+    expect(() => checker.onOperation(scene.host('node-2'), { ...stop, resource: 'other' })).toThrow('had returned');
+  });
 });

@@ -147,6 +147,10 @@ function connectedTo(names: readonly string[], links: readonly Link[]): Readonly
   return found;
 }
 
+/** Returns `names` and every resource that a chain of groups, clones and constraints connects with one of them. */
+export const relatedTo = (configuration: ClusterConfiguration, names: readonly string[]): ReadonlySet<string> =>
+  connectedTo(names, linksIn(configuration));
+
 /** Splits `all`, so that each resource of the current removal keeps the document that defines it now. */
 function byDocument({ state, configuration }: ConfiguredState, all: FormerPart): readonly FormerPart[] {
   const earlier = new Map(

@@ -9,6 +9,8 @@ import {
   mayRun,
   type OperationInFlight,
   placedPrimitives,
+  primitiveOf,
+  relatedTo,
 } from '@nyx/crm/core';
 import { entryOf, Violation } from '../../checkers/checker.ts';
 import { nodesAllowedFor } from '../world/documents.ts';
@@ -86,7 +88,8 @@ export class ReturnsStopNothing implements ManagedChecker {
     if (!INTERRUPTING.includes(kind) || watch.hasReason || watch.takenOver?.has(resource) === false) return;
     const returned = [...watch.returned].map(({ name }) => name);
     const mayMove =
-      !staysInPlace(core) && core.state.nodes.some((node) => returned.includes(node.name) && isOnline(node));
+      (!staysInPlace(core) || followsBan(core, resource)) &&
+      core.state.nodes.some((node) => returned.includes(node.name) && isOnline(node));
     if (returned.length === 0 || mayMove) return;
     const names = returned.join(' and ');
     throw new Violation(this.property, `${host.name} began to ${operation} ${resource} after ${names} had returned`);
@@ -127,8 +130,15 @@ function isAtRest({ answers, agents, manager, hasTakenPart }: ManagedHost): bool
   );
 }
 
+/** An agent's ban is a location constraint outside the configuration. It can move the banned resource and its relatives. */
+function followsBan({ configuration, state }: ManagerCore, resource: string): boolean {
+  const banned = state.agentAttributes.filter(({ scope }) => scope === 'ban').map(({ name }) => name);
+  const placed = configuration && primitiveOf(configuration, resource);
+  return !!placed && relatedTo(configuration, banned).has(placed.primitive.id);
+}
+
 /** True if every resource is sticky, and no setting can give it a reason to use one more node. */
-function staysInPlace({ configuration, state }: ManagerCore): boolean {
+function staysInPlace({ configuration }: ManagerCore): boolean {
   if (!configuration) return false;
   const { constraints, nodes, placement } = configuration;
   const locations = constraints.filter((each) => each.kind === 'location');
@@ -143,8 +153,6 @@ function staysInPlace({ configuration, state }: ManagerCore): boolean {
       ({ meta, clone }) => meta.stickiness > 0 && (!clone || (clone.interleave && !clone.unique)),
     ) &&
     locations.every(isImpartial) &&
-    // A ban by an agent is a location constraint that is kept outside the configuration.
-    state.agentAttributes.every(({ scope }) => scope !== 'ban') &&
     constraints.every((each) => each.kind !== 'colocation' || each.score >= 1_000_000)
   );
 }
