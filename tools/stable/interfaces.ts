@@ -17,7 +17,7 @@ import { TIMING_PROFILES } from '../../packages/config/src/model/timing-keys.ts'
 import type { SchemaNode } from '../../packages/config/src/schema/schema-vocabulary.ts';
 import { EVENT_KINDS } from '../../packages/contract/src/event-kinds.ts';
 import { ROLES } from '../../packages/contract/src/index.ts';
-import { PROBLEM_KINDS } from '../../packages/contract/src/problems.ts';
+import { PROBLEM_KINDS } from '../../packages/contract/src/problem-kinds.ts';
 import { PROGRAMS } from '../../packages/crm/src/agent-programs/answer-program.ts';
 import { PROGRAM_EXIT } from '../../packages/crm/src/agent-programs/exit-codes.ts';
 import { readCommandLine } from '../../packages/daemon/src/command-line.ts';

@@ -5,6 +5,7 @@
  * imports no schemas, so that `nyxctl` starts quickly.
  */
 import { capitalized, joinSentences, selectedLanguage, t, toEnglish, translated, withPeriod } from '@nyx/foundation';
+import { PROBLEM_KINDS, type ProblemKind } from './problem-kinds.ts';
 import type { StatusView } from './status-view.ts';
 import type {
   ClusterVerdict,
@@ -16,33 +17,9 @@ import type {
   StepAction,
 } from './verdict.ts';
 
-/** The prefixes of problem ids. Among problems of equal severity and state, an earlier kind ranks first. */
-export const PROBLEM_KINDS = [
-  'manager',
-  'quorum',
-  'fencing',
-  'outage',
-  'probe',
-  'resource',
-  'maintenance',
-  'stop',
-  'node',
-  'standby',
-  'unfenced',
-  'device',
-  'witness',
-  'data',
-  'link',
-  'warning',
-  'security',
-  'failure',
-  'failover',
-  'busy',
-] as const;
-
 /** A problem before it has an id and an acknowledgment. The defaults describe a warning that degrades the cluster. */
 export interface ProblemDraft {
-  readonly kind: (typeof PROBLEM_KINDS)[number];
+  readonly kind: ProblemKind;
   /** The values that identify the cause, in any language and on any node. A change ends an acknowledgment. */
   readonly identity: readonly unknown[];
   readonly state?: HealthState;
@@ -170,10 +147,6 @@ export const worstState = (all: readonly { readonly state: HealthState }[]): Hea
 
 export const worstSeverity = (all: readonly { readonly severity: HealthSeverity }[]): HealthSeverity =>
   SEVERITIES.find((severity) => all.some((each) => each.severity === severity)) ?? 'ok';
-
-/** Returns the kind of a problem, or `undefined` if only a later release knows it. */
-export const kindOfProblem = ({ id }: Pick<HealthProblem, 'id'>): ProblemDraft['kind'] | undefined =>
-  PROBLEM_KINDS.find((kind) => id.startsWith(`${kind}-`));
 
 const kindRank = ({ id }: HealthProblem): number => PROBLEM_KINDS.findIndex((kind) => id.startsWith(kind));
 

@@ -14,7 +14,13 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   config: ['@nyx/foundation*', '@nyx/scheduler/rules'],
   crm: ['@nyx/foundation*', '@nyx/config*', '@nyx/contract*', '@nyx/scheduler*', '@nyx/membership/client'],
   import: ['@nyx/foundation', '@nyx/config', '@nyx/crm/planning', '@nyx/scheduler'],
-  api: ['@nyx/foundation*', '@nyx/contract', '@nyx/contract/problems', '@nyx/contract/event-kinds'],
+  api: [
+    '@nyx/foundation*',
+    '@nyx/contract',
+    '@nyx/contract/problems',
+    '@nyx/contract/problem-kinds',
+    '@nyx/contract/event-kinds',
+  ],
   secrets: ['@nyx/foundation*', '@nyx/config', '@nyx/contract', '@nyx/membership/client', '@nyx/membership/survey'],
   doctor: [
     '@nyx/witness',
@@ -36,7 +42,12 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/membership/client',
     '@nyx/scheduler',
   ],
-  console: ['@nyx/foundation/duration', '@nyx/foundation/printable', '@nyx/contract/link-replies'],
+  console: [
+    '@nyx/foundation/duration',
+    '@nyx/foundation/printable',
+    '@nyx/contract/link-replies',
+    '@nyx/contract/problem-kinds',
+  ],
   cli: [
     '@nyx/foundation*',
     '@nyx/api/audit-file',
@@ -53,6 +64,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/crm/planning',
     '@nyx/config/redactor',
     '@nyx/contract/problems',
+    '@nyx/contract/problem-kinds',
     '@nyx/contract/event-kinds',
     '@nyx/contract/link-replies',
     '@nyx/contract/ring-reading',

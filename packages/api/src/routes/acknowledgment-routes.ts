@@ -1,5 +1,5 @@
 /** `acknowledgments`: an acknowledged problem stays in the verdict, but does not affect the health of the cluster. */
-import { kindOfProblem } from '@nyx/contract/problems';
+import { needsAdministrator } from '@nyx/contract/problem-kinds';
 import { Type } from 'typebox';
 import { authorize } from '../access/route-table.ts';
 import { principalOf } from '../server/access.ts';
@@ -26,7 +26,7 @@ export const acknowledgmentRoutes: RoutePlugin = async (app, { service }) => {
       },
     },
     async ({ params: { id }, query }, reply) => {
-      if (kindOfProblem({ id }) === 'security') authorize(principalOf(reply.request), 'administrator');
+      if (needsAdministrator({ id })) authorize(principalOf(reply.request), 'administrator');
       const summary = service.status().verdict.problems.find((problem) => problem.id === id)?.summary ?? '';
       return executeCommand(service, { type: 'acknowledge', id, summary }, query, reply);
     },

@@ -14,7 +14,7 @@ import {
   WitnessStatus,
 } from '@nyx/contract';
 import { EVENT_KINDS } from '@nyx/contract/event-kinds';
-import { kindOfProblem, PROBLEM_KINDS } from '@nyx/contract/problems';
+import { kindOfProblem, PROBLEM_KINDS } from '@nyx/contract/problem-kinds';
 import { drbdMetrics } from './drbd-metrics.ts';
 import { haClusterMetrics } from './ha-cluster-metrics.ts';
 import { family, gauge, type Sample } from './metrics-text.ts';

@@ -4,7 +4,7 @@ import { isIPv6 } from 'node:net';
 import { createApiClient, type Invitation, parseInvitation } from '@nyx/api/client';
 import type { LinkCandidate } from '@nyx/config/joining';
 import type { NodeFiles, NodeStatus, StatusView } from '@nyx/contract';
-import { kindOfProblem } from '@nyx/contract/problems';
+import { kindOfProblem } from '@nyx/contract/problem-kinds';
 import { isNyxError, listed, NyxError, type NyxErrorCode, withoutPeriod } from '@nyx/foundation';
 import { TIMEOUT_DEFAULT_MS } from '../change.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';

@@ -1,6 +1,6 @@
 /** Displays the manager's verdict, its problems and the services. Nothing here judges the health of the cluster. */
 import type { HealthProblem, HealthSeverity, HealthState, ServiceStatus, StatusView } from '@nyx/contract';
-import { kindOfProblem } from '@nyx/contract/problems';
+import { needsAdministrator } from '@nyx/contract/problem-kinds';
 import { printable } from '@nyx/foundation';
 import type { Styles } from '../terminal.ts';
 import { FAIL_COUNT_INFINITY } from './resource-lines.ts';
@@ -69,7 +69,7 @@ export function healthProblemLines(problem: HealthProblem, now: string, options:
     const text = `Acknowledged by ${by} at ${momentNear(at, now)}: ${reason} (${id})`;
     return [...head, ...paragraph('    ', text).map(styles.dim)];
   }
-  const role = kindOfProblem(problem) === 'security' ? ' as an administrator' : '';
+  const role = needsAdministrator(problem) ? ' as an administrator' : '';
   return [
     ...head,
     ...(cause === null ? [] : paragraph('    ', cause)),

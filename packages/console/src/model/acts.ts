@@ -3,6 +3,7 @@
  * command.
  */
 import type { HealthProblem, PlannedCommand, StepAction, UserRole } from '@nyx/contract';
+import { needsAdministrator } from '@nyx/contract/problem-kinds';
 import { shellWord } from '@nyx/foundation/printable';
 
 /**
@@ -47,8 +48,8 @@ export interface Act {
 }
 
 /** True if the API accepts the action from a user with this role. */
-export const isPermitted = ({ needsAdministrator }: Act, role: UserRole | undefined): boolean =>
-  role === 'administrator' || (role === 'operator' && !needsAdministrator);
+export const isPermitted = (act: Act, role: UserRole | undefined): boolean =>
+  role === 'administrator' || (role === 'operator' && !act.needsAdministrator);
 
 /** Appends the reason, if there is one, to a `nyxctl` command line. */
 export const withReason = (command: string, reason: string): string =>
@@ -161,7 +162,7 @@ export const ACTS = {
     }),
   acknowledge: ({ id, summary }: HealthProblem): Act =>
     act('acknowledge', 'light', summary, {
-      needsAdministrator: id.startsWith('security-'),
+      needsAdministrator: needsAdministrator({ id }),
       planned: null,
       path: `acknowledgments/${encodeURIComponent(id)}`,
       body: undefined,

@@ -70,7 +70,10 @@ export class AttributeHandler {
 
   /** Sends this node's attributes again after the state was replaced: the other partition has outdated values. */
   #restore(state: ClusterState, effects: Effects): void {
-    const changes = changesToRestore({ ours: this.#table, theirs: state.agentAttributes, base: this.#base }, this.#self);
+    const changes = changesToRestore(
+      { ours: this.#table, theirs: state.agentAttributes, base: this.#base },
+      this.#self,
+    );
     if (changes.length > 0) effects.send.push({ type: 'attributes', writeId: null, changes });
   }
 

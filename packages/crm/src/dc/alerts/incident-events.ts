@@ -1,7 +1,7 @@
 /** Builds the events about outages and problems. Their texts are in `reporting/service-events.ts`. */
 
 import type { HealthProblem } from '@nyx/contract';
-import { kindOfProblem } from '@nyx/contract/problems';
+import { kindOfProblem } from '@nyx/contract/problem-kinds';
 import { joinSentences, t } from '@nyx/foundation';
 import type { ServiceHealth } from '../../health/services.ts';
 import type { IncidentUpdate, ServiceIncident } from '../../replicated/messages/alert-messages.ts';

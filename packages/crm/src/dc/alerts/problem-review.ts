@@ -1,7 +1,7 @@
 /** On the DC, compares the verdict's problems with the alerts about them and with their acknowledgments (decision 0078). */
 
 import type { HealthProblem } from '@nyx/contract';
-import { kindOfProblem } from '@nyx/contract/problems';
+import { kindOfProblem } from '@nyx/contract/problem-kinds';
 import type { NyxErrorCode } from '@nyx/foundation';
 import { OUTAGE, type ServiceHealth } from '../../health/services.ts';
 import { isOnline } from '../../replicated/machines/node-machine.ts';
