@@ -3,7 +3,6 @@
 import { isNyxError, keepMessagesAsData, toEnglish } from '@nyx/foundation';
 import { recordFiles } from '@nyx/report/contract';
 import { readCommandLine } from './command-line.ts';
-import { releaseLargeBlocks } from './kernel/allocator.ts';
 import { readLocalConfiguration, UNUSABLE_CONFIGURATION_STATUS } from './local-configuration.ts';
 import { openLog } from './logging.ts';
 import { runManager } from './manager-process.ts';
@@ -19,7 +18,6 @@ async function main(words: readonly string[]): Promise<number> {
   });
   try {
     const local = await readLocalConfiguration(options, log);
-    await releaseLargeBlocks();
     return await runManager({ options, local, log: log.child({ node: local.settings.self, part: 'manager' }) });
   } catch (error) {
     log.recordFatal(`nyx-manager cannot start: ${String(error)}`);

@@ -56,7 +56,6 @@ export interface CLibrary {
   waitpid(pid: number, status: Int32Array, options: number): number;
   timer_create(clock: number, event: Int32Array, timer: BigInt64Array): number;
   timer_settime(timer: bigint, flags: number, setting: BigInt64Array, previous: null): number;
-  mallopt(parameter: number, value: number): number;
   /** Runs on a worker thread, because the call reads the pages from disk. `lastError` does not apply to it. */
   mlock(address: bigint, byteCount: bigint): Promise<number>;
   prctl(option: number, first: number, second: number, third: number, fourth: number): number;
@@ -100,7 +99,6 @@ const PROTOTYPES = {
   waitpid: 'int waitpid(int pid, _Out_ int32_t *status, int options)',
   timer_create: 'int timer_create(int clock, const int32_t *event, _Out_ int64_t *timer)',
   timer_settime: 'int timer_settime(int64_t timer, int flags, const int64_t *setting, void *previous)',
-  mallopt: 'int mallopt(int parameter, int value)',
   mlock: 'int mlock(uintptr_t address, size_t count)',
   prctl: 'int prctl(int option, long first, long second, long third, long fourth)',
   getrlimit: 'int getrlimit(int resource, _Out_ uint64_t *limits)',

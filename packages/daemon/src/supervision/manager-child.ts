@@ -22,11 +22,19 @@ const YOUNG_HEAP = '--max-semi-space-size=4';
  * the discarded plans would take most of the manager's memory.
  */
 const OLD_HEAP = '--heap-growing-percent=100';
-/**
- * On a frozen disk, each writer blocks one thread of libuv's pool: the state, the logs, the configuration file, the secrets
- * and each file of the API. The default of four would leave none to launch an agent or to resolve the witness's name.
- */
-const POOL_THREADS = 16;
+
+/** The variables that tune libuv and glibc's allocator (mallopt(3)). Both read them only when the process starts. */
+export const MANAGER_ENVIRONMENT = {
+  // On a frozen disk, each writer blocks one thread of libuv's pool: the state, the logs, the configuration file, the secrets
+  // and each file of the API. The default of four would leave none to launch an agent or to resolve the witness's name.
+  UV_THREADPOOL_SIZE: '16',
+  // By default glibc has up to eight arenas per CPU, and each keeps its freed memory. Every start of the query worker would
+  // use another arena, and leave about 6 MiB there.
+  MALLOC_ARENA_MAX: '1',
+  // By default this threshold rises with the largest freed block. The 19 MiB of a password hash, and the buffers of the
+  // state log, would then no longer return to the kernel.
+  MALLOC_MMAP_THRESHOLD_: String(128 * 1024),
+};
 
 /** The name under which the manager registers for supervision. */
 export const MANAGER_SUPERVISION_NAME = 'nyx-manager';
@@ -91,7 +99,7 @@ export function superviseManager(commandLine: readonly string[], log: Log): Mana
   const spawnManager = () => {
     const process_ = spawn(process.execPath, [YOUNG_HEAP, OLD_HEAP, MANAGER_PROGRAM, ...commandLine], {
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
-      env: { ...process.env, UV_THREADPOOL_SIZE: String(POOL_THREADS) },
+      env: { ...process.env, ...MANAGER_ENVIRONMENT },
     });
     child = process_;
     heedsSignal = new Promise((resolve) => process_.once('disconnect', resolve));
