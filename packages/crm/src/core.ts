@@ -41,6 +41,7 @@ export { isMember, isOnline } from './replicated/machines/node-machine.ts';
 export { type AttributeChange, deliveryOf, type MessageBody } from './replicated/messages/messages.ts';
 export { Replica } from './replicated/replica.ts';
 export { reportingOf } from './replicated/reporting/journal.ts';
+export { onFailOf } from './replicated/rules/operation-settings.ts';
 export { relatedTo } from './replicated/rules/removal.ts';
 export { findAttribute } from './replicated/state/agent-attributes.ts';
 export type { ClusterState } from './replicated/state/cluster-state.ts';

@@ -4,6 +4,8 @@ import { type Arbiter, ReferenceCluster } from '../../src/managed/matrix/referen
 import { HOME, PEER } from '../../src/managed/matrix/shapes.ts';
 import { SERVICE, SERVICE_MEMBERS } from '../../src/managed/world/documents.ts';
 import type { ManagedHost } from '../../src/managed/world/managed-host.ts';
+import { document } from './documents.ts';
+import { Scene } from './scene.ts';
 
 const LAST_MEMBER = SERVICE_MEMBERS.at(-1) ?? '';
 
@@ -119,4 +121,23 @@ it('a power-on that hangs is not repeated, and does not prevent the exit', () =>
   DEPARTURES.shutdown(run);
   run.reach(() => !run.active.isPowered);
   expect(run.orders).toEqual([`off ${PEER}`, `on ${PEER}`]);
+});
+
+it.each<[string, (scene: Scene) => void]>([
+  [
+    'a ban',
+    (scene) => scene.write('node-2', { scope: 'ban', owner: 'node-2', name: 'disk', value: '1', delayMs: null }),
+  ],
+  ['`on-fail: standby`', (scene) => scene.crash('web')],
+])('a node in standby keeps its turn if %s bars its peer too', (_, bar) => {
+  const scene = Scene.started({ document: document().replaceAll('interval: 10s', 'interval: 10s, on-fail: standby') });
+  scene.ask('node-1', { type: 'standby', nodes: ['node-1'], stopServices: false });
+  scene.settle();
+  scene.runFor(2000);
+  bar(scene);
+  scene.runUntil(() => scene.placeOf('disk') === null);
+  scene.runFor(5000);
+  scene.cut('node-2');
+  scene.runUntil(() => scene.fenced.length > 0);
+  expect(scene.fenced).toEqual(['fenced node-2 by node-1']);
 });

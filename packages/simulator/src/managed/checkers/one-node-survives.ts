@@ -3,9 +3,16 @@
  *
  * They never power each other off; a device executes an order even if its sender is dead by then. And a node that is giving
  * up its services neither fences nor locks out a successor that has not had its turn. The managers supply only the committed
- * settings, the fencing requests and the arbitration terms.
+ * settings, the agents' bans and failures, the fencing requests and the arbitration terms.
  */
-import { type Effects, type InputBody, isFencingRequested, placedPrimitives } from '@nyx/crm/core';
+import {
+  type Effects,
+  type InputBody,
+  isFencingRequested,
+  type ManagerCore,
+  onFailOf,
+  placedPrimitives,
+} from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import type { FenceOrder } from '../world/fence-devices.ts';
 import type { HostAgents } from '../world/host-agents.ts';
@@ -20,6 +27,15 @@ type Boot = HostAgents;
 
 /** How long the managers may take to learn that a host could serve. */
 const NOTICED_MS = 1000;
+
+/** True if an agent has banned a resource from the node, or has failed there with `on-fail: standby`. */
+const isBarredByAgents = ({ state, configuration }: ManagerCore, name: string): boolean =>
+  state.agentAttributes.some(({ scope, owner }) => scope === 'ban' && owner === name) ||
+  state.instances.some(
+    ({ node, resource, failures }) =>
+      node === name &&
+      failures.some(({ latest }) => configuration && onFailOf(configuration, resource, latest) === 'standby'),
+  );
 
 export class OneNodeSurvives implements ManagedChecker {
   readonly property = 'of two nodes, one that can serve survives';
@@ -54,6 +70,7 @@ export class OneNodeSurvives implements ManagedChecker {
     const all = placedPrimitives(configuration);
     const isRestricted =
       manager.core.state.committed.overrides.length > 0 ||
+      isBarredByAgents(manager.core, host.name) ||
       managedResources(manager.core, peer.name).length < all.length ||
       configuration.constraints.some((each) => each.kind === 'location' && each.nodes !== peer.name && each.score < 0);
     const hasReplicas = all.every(
