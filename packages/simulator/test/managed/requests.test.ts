@@ -111,6 +111,15 @@ describe('commands', () => {
     expect(cluster.placeOf('web')).not.toBeNull();
   });
 
+  it('a move to any node stops nothing more once the only other node is fenced', () => {
+    const cluster = Scene.started({ agent: ({ kind }) => (kind === 'stop' ? { durationMs: 20_000 } : null) });
+    cluster.ask('node-1', { type: 'move', resource: 'service', node: null });
+    cluster.runUntil(() => cluster.log.includes('stop web node-1'));
+    cluster.lose('node-2');
+    cluster.expectService('node-1');
+    expect(cluster.log.filter((line) => line.startsWith('stop'))).toEqual(['stop web node-1']);
+  });
+
   it('a completed move leaves no constraint behind', () => {
     const cluster = Scene.started();
     cluster.ask('node-1', { type: 'move', resource: 'service', node: 'node-2' });

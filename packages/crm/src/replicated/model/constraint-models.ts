@@ -24,7 +24,7 @@ import { isDiscoveryDisabled } from '../rules/discovery.ts';
 import { isOwner } from '../rules/ownership.ts';
 import { unpromotableVolumes } from '../rules/unpromotable-volumes.ts';
 import { bansIn, isAvoidedForClients } from '../state/agent-attributes.ts';
-import type { ClusterState } from '../state/cluster-state.ts';
+import { type ClusterState, isGone } from '../state/cluster-state.ts';
 import type { InstanceKey } from '../state/instance.ts';
 import { launchFailures, mayRun, mayRunAt } from '../state/instance-queries.ts';
 
@@ -54,7 +54,11 @@ function location(constraint: ConstraintConfiguration): readonly LocationConstra
 }
 
 function locations(state: ClusterState, configuration: ClusterConfiguration): readonly LocationConstraint[] {
-  const moves = state.transition.moves.map((move) => ({
+  // A move to any other node would only stop the resource if none is left.
+  const possible = state.transition.moves.filter(
+    ({ from, to }) => to !== null || state.nodes.some((node) => node.name !== from && !isGone(node)),
+  );
+  const moves = possible.map((move) => ({
     ...GENERATED.move(move.resource),
     resource: move.resource,
     // For a promotable resource, a move applies to the promoted role.
