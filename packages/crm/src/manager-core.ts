@@ -407,6 +407,7 @@ export class ManagerCore {
       case 'snapshot':
       case 'diverged':
       case 'terms-changed':
+      case 'restart-continued':
       case 'configuration-changed':
         return this.#disk.take(consequence, this.#replica, this.#effects);
       default:

@@ -27,7 +27,13 @@ const SNAPSHOT_TIMEOUT_MS = 10_000;
 export const TEST_TOKEN = 'test';
 
 type DiskConsequence = ConsequenceOf<
-  'write' | 'snapshot' | 'diverged' | 'component-changed' | 'terms-changed' | 'configuration-changed'
+  | 'write'
+  | 'snapshot'
+  | 'diverged'
+  | 'component-changed'
+  | 'terms-changed'
+  | 'restart-continued'
+  | 'configuration-changed'
 >;
 
 /** The reason for a write, which determines what happens when it finishes. */
@@ -94,6 +100,7 @@ export class DiskHandler {
       case 'terms-changed':
         if (unstoredId(replica.state, this.#self.name) === undefined) this.#write(replica, effects, null);
         return this.storeTerms(replica, effects);
+      case 'restart-continued':
       case 'configuration-changed':
         return this.#write(replica, effects, null);
       case 'snapshot': {

@@ -79,3 +79,14 @@ describe('a request that two of three nodes have acknowledged', () => {
     cluster.expectService('node-1');
   });
 });
+
+it('a restart that has just ended is not repeated after a restart of all managers', () => {
+  const cluster = Scene.started();
+  cluster.runFor(2000);
+  const before = cluster.log.length;
+  cluster.ask('node-1', { type: 'restart', resource: 'web' });
+  cluster.runUntil(() => cluster.log.includes('start web node-1', before) && cluster.placeOf('web') !== null);
+  for (const name of ['node-1', 'node-2']) cluster.restartManager(name);
+  cluster.settle();
+  expect(cluster.log.slice(before)).toEqual(['stop web node-1', 'start web node-1']);
+});

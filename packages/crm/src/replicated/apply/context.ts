@@ -133,6 +133,8 @@ export type Consequence =
   | { readonly type: 'component-changed' }
   /** New arbitration terms were proposed or have taken effect. */
   | { readonly type: 'terms-changed' }
+  /** The stop phase of a restart has ended. A state on disk that still has the request would repeat the restart. */
+  | { readonly type: 'restart-continued' }
   /** This member no longer waits for its peers, so its ring can stop waiting too. */
   | { readonly type: 'wait-ended' }
   | { readonly type: 'execute'; readonly node: string; readonly operation: OperationInFlight }

@@ -5,12 +5,13 @@ import { unsettle } from '../../state/cluster-state.ts';
 import type { ApplyContext } from '../context.ts';
 
 /** Ends the stop phase of `restarts`, so that the next plan starts their resources. */
-export function startAgain({ state, writer }: ApplyContext, restarts: readonly RestartRequest[]): void {
+export function startAgain({ state, writer, consequences }: ApplyContext, restarts: readonly RestartRequest[]): void {
   for (const restart of restarts) {
     const { resource, top, from } = restart;
     state.transition.restarts = state.transition.restarts.filter((other) => other !== restart);
     if (from !== null) setMove(state, { resource: top, to: from, from });
     unsettle(state);
+    consequences.push({ type: 'restart-continued' });
     writeTrigger(state, writer, {
       code: 'restart-continued',
       parameters: { resource },
