@@ -20,6 +20,7 @@ Dec 18 18:42:44 ERROR: Configuration test failed`,
   ['a tag with a process id', 'nginx(web)[1017]: ERROR: not started', 'not started'],
   ['an informational line if there is nothing else', 'INFO: it is stopped', 'it is stopped'],
   ['a line that mentions errors but is not one', 'checked: 0 errors\ngave up', 'gave up'],
+  ['the line before an empty message', 'curl: (7) Failed to connect\nfence_x: ', 'curl: (7) Failed to connect'],
   ['only a usage hint', "Please use '-h' for usage", ''],
   [
     "a shell's message about a terminated command",

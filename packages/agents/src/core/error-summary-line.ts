@@ -13,6 +13,8 @@ const NOTE = /(?:^|\s)\[?(?:INFO|DEBUG|NOTICE)\]?:/i;
 const USAGE = /^usage\b|\b(?:use|try|see|run)\b.*(?:\s|['"`])(?:-h|--help)\b/i;
 /** Matches a shell's message about a command that was killed at the timeout. */
 const ENDED = /\b(?:Terminated|Killed)\b/;
+/** Matches a program's name or a heading whose message is empty. */
+const LABEL = /^\S+:$/;
 
 /** Matches log prefixes: timestamps, tags with process IDs, and severities. */
 const PREFIX = new RegExp(
@@ -47,7 +49,7 @@ export function errorSummaryLine(text: string): string {
   const lines = text
     .split('\n')
     .map((line) => line.trim())
-    .filter((line) => line !== '' && !USAGE.test(line) && !ENDED.test(line));
+    .filter((line) => line !== '' && !USAGE.test(line) && !ENDED.test(line) && !LABEL.test(line));
   const line =
     lines.find((each) => CRITICAL.test(each)) ??
     lines.find((each) => ERROR.test(each)) ??
