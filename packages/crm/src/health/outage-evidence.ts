@@ -63,13 +63,19 @@ export function requestBeforeSilence({ state, configuration }: View, service: st
   return isRequest(request) && entryAgeMs(request, sinceMs) >= 0 ? request.seq : null;
 }
 
-/**
- * Returns the version before the change of the configuration that has caused the outage of `top`. Returns `undefined`
- * unless that change is the latest, because a rollback would undo the later ones too.
- */
-export function versionBeforeOutage(state: ClusterState, top: string): number | undefined {
+export interface CausingChange {
+  /** The version of the configuration before the change. */
+  readonly before: number;
+  /** False if a rollback would undo later changes too. */
+  readonly isLatest: boolean;
+}
+
+/** Returns the change of the configuration that has caused the outage of `top`, if the history still has it. */
+export function changeBeforeOutage(state: ClusterState, top: string): CausingChange | undefined {
   const { documentRevision, earlierRevisions } = state.committed;
   const cause = findEntry(state, findOpenIncident(reportingOf(state).incidents, top)?.causeSeq ?? null);
-  const isLatest = cause?.kind === 'configuration' && cause.data.version === documentRevision?.version;
-  return isLatest ? earlierRevisions.at(-1)?.version : undefined;
+  if (cause?.kind !== 'configuration') return undefined;
+  const index = [...earlierRevisions, documentRevision].findIndex((each) => each?.version === cause.data.version);
+  const before = earlierRevisions[index - 1]?.version;
+  return before === undefined ? undefined : { before, isLatest: index === earlierRevisions.length };
 }

@@ -65,11 +65,12 @@ import {
   unansweredSinceMs,
 } from './client-probes.ts';
 import {
+  type CausingChange,
+  changeBeforeOutage,
   isRequest,
   msSinceLastHealthy,
   msSinceLastHeard,
   requestBeforeSilence,
-  versionBeforeOutage,
 } from './outage-evidence.ts';
 import { resourceWait } from './resource-waits.ts';
 import { awaitsFirstStart, isNewResource, reportedActivity } from './routine-work.ts';
@@ -136,8 +137,7 @@ export interface ResourceAssessment {
   readonly unplannedOutage?: ServiceHealth | undefined;
   /** The members with `is-managed: false`. */
   readonly unmanaged: readonly string[];
-  /** The version of the configuration that would undo the cause of its outage, and nothing else. */
-  readonly rollbackVersion?: number | undefined;
+  readonly causingChange?: CausingChange | undefined;
   /** How its client probe contradicts its resources, if it does. */
   readonly probe?: ProbeComparison;
   /** Why its resources are down, if it is up only because it answers its probe. */
@@ -242,7 +242,7 @@ export function assessResources(view: ServiceView, model: ClusterModel): Readonl
       unplannedOutage: members
         .map(({ primitive }) => healths.get(primitive.id))
         .find((each) => each?.is === 'down' && (each.isSudden || each.cause?.type === 'failed')),
-      rollbackVersion: versionBeforeOutage(state, id),
+      causingChange: changeBeforeOutage(state, id),
       unmanaged: members.filter(({ meta }) => !meta.isManaged).map(({ primitive }) => primitive.id),
     };
   };

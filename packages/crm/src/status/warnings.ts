@@ -170,7 +170,7 @@ function deviceStep(id: string, { distrustReason, misreportedNodes, failsDespite
       cleanup,
     );
   return nextStepOf(
-    t`Repair the fence device: check its network, and its address, user and password. To correct a secret on all nodes, use \`nyxctl secret set NAME\`. For a diagnosis, and after the repair, run: nyxctl fence-device test ${id}`,
+    t`Repair the fence device: check its network, and its address, user and password in \`nyxctl config show\`. To correct them, use \`nyxctl fence-device set ${id} KEY=VALUE\`, or \`nyxctl secret set NAME\` for a secret. For a diagnosis, and after the repair, run: nyxctl fence-device test ${id}`,
     test,
   );
 }
@@ -238,7 +238,7 @@ const failedFencingWarnings = (input: StatusInput): DetailedWarning[] =>
       summary: t`Failover is blocked: ${target} could not be fenced.`,
       ...(hasDevice ? { error } : { causes: [error] }),
       nextStep: nextStepOf(
-        t`Make sure that ${target} is powered off, or data can be destroyed. That interrupts its services. If failover stays blocked, run: nyxctl recover`,
+        t`Make sure that ${target} is powered off, which interrupts its services. A takeover while it runs can destroy data. If failover stays blocked, run: nyxctl recover`,
         { type: 'recover', node: target },
       ),
       details: [remedy],

@@ -58,6 +58,7 @@ describe.each([5, 400])('a change, with agents that take %i ms,', (durationMs) =
     apply(withAddress(254));
     scene.runFor(15_000);
     expect(advice()).not.toContain('rollback');
+    expect(advice()).toMatch(/began with an earlier change.*nyxctl config diff 1`/);
     expect(outages()).toMatchObject(NAMED);
   });
 

@@ -102,7 +102,7 @@ export function withOutages(facts: HealthFacts, problems: readonly ProblemDraft[
         severity: condition === 'unknown' ? 'unknown' : isMinor ? 'warning' : 'critical',
         summary: stateSentence(condition, idsOf(all)),
         causes: [cause ? causeText(cause, all.length) : unknownReason(facts, id)],
-        nextStep: withRollback(outageStep(facts, id, cause), facts.assessments.get(id)),
+        nextStep: withCausingChange(outageStep(facts, id, cause), facts.assessments.get(id)),
         ...facts.attemptFor(id),
         services: facts.servicesWith(idsOf(all)),
         nodes: cause && 'node' in cause ? [cause.node] : [],
@@ -127,15 +127,20 @@ const causeText = (cause: OutageCause, count: number): string =>
 const unknownReason = ({ status }: HealthFacts, top: string): string | undefined =>
   status.resources.find(({ id, group, state }) => (group ?? id) === top && state !== 'started')?.why;
 
-/** Adds the rollback of the change after which a service does not start, or does not answer. */
-function withRollback(step: NextStep | null, assessment: ResourceAssessment | undefined): NextStep | null {
-  const { health, rollbackVersion } = assessment ?? {};
-  if (!step || rollbackVersion === undefined || health?.is !== 'down') return step;
+/** Names the change after which a service does not start, or does not answer, and adds its rollback if it is the latest. */
+function withCausingChange(step: NextStep | null, assessment: ResourceAssessment | undefined): NextStep | null {
+  const { health, causingChange } = assessment ?? {};
+  if (!step || !causingChange || health?.is !== 'down') return step;
   if (health.cause?.type !== 'unanswered' && !hasFailedToStart(health.cause)) return step;
-  const rollback = t`The outage began with the latest change of the configuration. Undoing it can interrupt other services that it affected. To undo it, run: nyxctl config rollback ${rollbackVersion}`;
+  const { before, isLatest } = causingChange;
+  if (!isLatest) {
+    const earlier = t`The outage began with an earlier change of the configuration. \`nyxctl config diff ${before}\` shows it together with the later ones.`;
+    return { ...step, text: joinSentences([earlier, step.text]) };
+  }
+  const rollback = t`The outage began with the latest change of the configuration, which \`nyxctl config diff ${before}\` shows. Undoing it can interrupt other services that it affected. To undo it, run: nyxctl config rollback ${before}`;
   if (hasFailedToStart(health.cause)) return { ...step, text: joinSentences([withPeriod(step.text), rollback]) };
   // A restart with the same configuration cannot help.
-  return nextStepOf(joinSentences([t`Check the latest change, the service and its probe address.`, rollback]));
+  return nextStepOf(joinSentences([t`Check the service and its probe address.`, rollback]));
 }
 
 /** Returns the absent node that the outage waits for. */
