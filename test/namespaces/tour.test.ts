@@ -151,6 +151,7 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     await type('nyxctl config apply nyx.yaml --reason "more memory for nginx"');
     await says('nyxctl config plan nyx.yaml --json', '"changed": false');
     await says('nyxctl config apply nyx.yaml --json', '"changed": false');
+    await type('nyxctl config apply FILE', { FILE: 'nyx.yaml' });
     await shell(`EDITOR="${change(4, 5)}" ${pages.take('nyxctl config edit')}`);
     await says('nyxctl config history', 'more memory for nginx');
     await says('nyxctl config diff 4', /^\+.*threshold: 5/m);
