@@ -65,6 +65,8 @@ describe.skipIf(!canBrowse)('the console on the large cluster', () => {
     await page.getByLabel('Reason').fill('The dongle is in nyx-5');
     await page.keyboard.press('Enter');
     await page.locator('.verdict[data-state="healthy"]').waitFor();
+    // The status can change before the reply, which closes the dialog.
+    await page.getByRole('dialog').waitFor({ state: 'hidden' });
     await page
       .locator('.problem', { hasText: /Acknowledged by hacluster .*dongle/ })
       .getByRole('button')
