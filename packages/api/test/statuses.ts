@@ -148,6 +148,7 @@ function assessed(
     hasDiskError: () => false,
     isUnmanaged: () => false,
     canStoreCommands: true,
+    canStoreRecovery: true,
     canConfigure: true,
     hasBans: false,
     refusalCode: undefined,

@@ -83,6 +83,18 @@ it('fails a change that waits for a hung disk', () => {
   expect(request.answer).toMatchObject({ refusal: { remedy: expect.stringContaining('nyxctl node fence node-2') } });
 });
 
+it('offers no recovery as an action to a lone node that cannot store it', () => {
+  const scene = Scene.started({ nodeCount: 3, deviceWorks: () => false });
+  scene.kill('node-1', 'node-2', 'node-3');
+  scene.boot('node-3');
+  scene.runFor(20_000);
+  const step = () => scene.core('node-3').status().verdict.problems[0]?.nextStep;
+  expect(step()?.action?.type).toBe('recover');
+  scene.host('node-3').disk.condition = 'read-only';
+  scene.runUntil(() => step()?.action === null, 30_000);
+  expect(step()?.text).toMatch(/^No reachable node can write.*Start or reconnect.*nyxctl recover$/);
+});
+
 describe('an active node that cannot launch agents', () => {
   it.each<ClusterCommand>([
     { type: 'standby', nodes: ['node-1'], stopServices: false },

@@ -71,6 +71,8 @@ export interface HealthFacts {
   readonly isUnmanaged: (resource: string) => boolean;
   /** Whether enough members can write a command to disk. */
   readonly canStoreCommands: boolean;
+  /** Whether any member can, which is enough for `nyxctl recover`. */
+  readonly canStoreRecovery: boolean;
   /** Whether the members have enough votes to change the configuration. A recovery does not replace them. */
   readonly canConfigure: boolean;
   readonly isPermitted: (intent: 'commit' | 'fence') => boolean;
@@ -136,10 +138,14 @@ function permissionsOf({ state, configuration, partitionRole, isCurrent }: Statu
   };
 }
 
-const canStoreCommands = ({ state, configuration, members, isRecovered }: StatusInput): boolean =>
-  isDurable(configuration, Boolean(isRecovered), {
-    disks: members.filter((name) => !findNode(state, name)?.diskError),
-  });
+/** For this node, uses the local observation, because a node that has not joined can report nothing. */
+function storageOf({ state, configuration, members, isRecovered, ownFitness }: StatusInput) {
+  const disks = members.filter((name) => !(name === ownFitness.name ? ownFitness : findNode(state, name))?.diskError);
+  return {
+    canStoreCommands: isDurable(configuration, Boolean(isRecovered), { disks }),
+    canStoreRecovery: isDurable(configuration, true, { disks }),
+  };
+}
 
 export function collectHealthFacts(input: StatusInput, status: HealthFacts['status']): HealthFacts {
   const { state, configuration, epochMs, clusterMs, isCurrent, partitionRole, inGracePeriod = [] } = input;
@@ -184,7 +190,7 @@ export function collectHealthFacts(input: StatusInput, status: HealthFacts['stat
     conditionOf: (node) => findNode(state, node)?.condition,
     ...permissionsOf(input, status),
     isRecovered: Boolean(input.isRecovered),
-    canStoreCommands: canStoreCommands(input),
+    ...storageOf(input),
     canConfigure: configuration === null || wouldHaveQuorum(configuration, { voters: input.members }),
     failedOn: (id) => [...new Set(byResource.get(id)?.map(({ node }) => node))].sort(),
     isFailed: (id, node) => findInstance(state, id, node)?.state === 'failed',

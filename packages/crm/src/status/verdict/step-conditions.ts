@@ -23,6 +23,11 @@ export const withStepConditions = (facts: HealthFacts, problems: readonly Proble
       const hint = t`The cause may be another problem: ${withPeriod(suspect.summary)}`;
       return { ...problem, nextStep: { ...nextStep, text: joinSentences([hint, nextStep.text]) } };
     }
+    // The rest of the step, which starts the missing nodes, needs no disk.
+    if (problem.kind === 'quorum' && nextStep.action?.type === 'recover' && !facts.canStoreRecovery) {
+      const limit = t`No reachable node can write to its disk, so a recovery reports an error, and lasts only until Nyx restarts.`;
+      return { ...problem, nextStep: nextStepOf(joinSentences([limit, nextStep.text])) };
+    }
     const resumption =
       unblocksResources(facts, problem) || resumesRecovery(facts, problem) ? resumptionCaution() : null;
     const text = joinSentences([resumption ?? (restoresNode(problem) ? caution : null), nextStep.text]);
