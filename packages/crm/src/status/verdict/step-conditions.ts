@@ -103,8 +103,12 @@ function resumesRecovery({ status, isFailed }: HealthFacts, { kind, state, code,
   // A problem with a code states its own risk.
   if (type !== 'cleanup' || !resource || code !== undefined) return false;
   if (kind === 'outage' && state === 'degraded') return true;
-  return status.failures.some(({ operation, node }) => operation === 'stop' && isFailed(resource, node));
+  return nodesWithFailedStops(status.failures).some((node) => isFailed(resource, node));
 }
+
+const nodesWithFailedStops = memoized((failures: HealthFacts['status']['failures']): readonly string[] => [
+  ...new Set(failures.flatMap(({ operation, node }) => (operation === 'stop' ? node : []))),
+]);
 
 function returnCaution({ status, assessments, configuration }: HealthFacts): string | null {
   if (!configuration || ![...assessments.values()].some(({ health }) => health.is === 'up')) return null;
