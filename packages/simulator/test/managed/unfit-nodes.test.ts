@@ -6,6 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { UnfitHosts } from '../../src/managed/checkers/unfit-hosts.ts';
 import { ReferenceCluster } from '../../src/managed/matrix/reference-cluster.ts';
 import { SimulatedClients } from '../../src/managed/world/clients.ts';
+import { WITNESS } from '../../src/managed/world/documents.ts';
 import type { ManagedHost } from '../../src/managed/world/managed-host.ts';
 import { document } from './documents.ts';
 import { Scene, type SceneOptions } from './scene.ts';
@@ -93,6 +94,19 @@ it('offers no recovery as an action to a lone node that cannot store it', () => 
   scene.host('node-3').disk.condition = 'read-only';
   scene.runUntil(() => step()?.action === null, 30_000);
   expect(step()?.text).toMatch(/^No reachable node can write.*Start or reconnect.*nyxctl recover$/);
+});
+
+it('advises a power-off instead of a fencing if only a watchdog can fence a node that cannot launch agents', () => {
+  const scene = Scene.started({ document: document('', 2, { witness: WITNESS, fencing: 'none' }) });
+  scene.awaitWitness();
+  sicken(scene, 'node-1', 'no launches');
+  const { problems } = scene.core('node-2').status().verdict;
+  expect(problems.find(({ code }) => code === UNFIT)?.nextStep).toEqual({
+    text: expect.stringMatching(/power it off, which interrupts its services\.$/),
+    action: null,
+  });
+  scene.lose('node-1');
+  scene.expectService('node-2');
 });
 
 describe('an active node that cannot launch agents', () => {
