@@ -57,6 +57,25 @@ it('keeps one instance running with multiple-active stop-unexpected', () => {
   ]);
 });
 
+it.each([
+  ['has crashed', true, false],
+  ['still runs', false, true],
+])('if a copy whose stop has failed %s, the alert tells the truth', (_, crashes, alerts) => {
+  const cluster = Scene.started({
+    document: document('', 2, { fencing: 'unfenced' }),
+    isUnjudged: true,
+    agent: ({ kind }, node) => (kind === 'stop' && node === 'node-1' ? { exitCode: 1, takesEffect: false } : null),
+  });
+  if (crashes) cluster.crash('web');
+  else cluster.ask('node-1', { type: 'restart', resource: 'web' });
+  cluster.runUntil(() => cluster.log.includes('stop web node-1'));
+  cluster.settle();
+  cluster.host('node-2').agents?.startByHand('web');
+  cluster.ask('node-1', { type: 'cleanup', resource: 'web', node: 'node-2' });
+  cluster.runFor(5000);
+  expect(hasAlert(cluster, /^web is active on .* at the same time/)).toBe(alerts);
+});
+
 it('sends no alert for the instances of a clone that is removed while they are being probed', () => {
   const text = document('  cache: { clone: {}, primitive: { agent: "ocf:heartbeat:Dummy" } }\n', 3);
   const cluster = Scene.started({

@@ -47,17 +47,26 @@ export function findMultipleActive({ state, configuration }: ApplyContext, findi
   return alsoOn.length === 0 ? null : { resource, role: running === 1 ? 'active' : 'promoted', node, alsoOn };
 }
 
+/** Whether a monitor has found the instance dead, and only stops have followed. A failed stop does not bring it back. */
+const hasDied = (instance: Instance | undefined): boolean =>
+  instance?.failures.some(
+    ({ latest }) =>
+      latest.exitCode === OCF.notRunning &&
+      instance.history.every(({ operation, callId }) => operation === 'stop' || callId <= latest.callId),
+  ) ?? false;
+
 /**
  * Whether the evidence that the resource runs on a node justifies an alert. It does not if the node is offline or
  * fabric-fenced, or if the instance has died or is migrating. An operator can move an unmanaged resource at any time
  * (`mayHaveMoved`), so then only a probe is recent enough.
  */
 function isConclusive(state: ClusterState, resource: string, node: NodeRecord, mayHaveMoved: boolean): boolean {
-  const latest = findInstance(state, resource, node.name)?.history.at(-1);
+  const instance = findInstance(state, resource, node.name);
+  const latest = instance?.history.at(-1);
   if (mayHaveMoved && !(latest?.operation === 'monitor' && latest.intervalMs === 0)) return false;
-  const hasEnded = latest?.operation === 'migrate_to' || latest?.exitCode === OCF.notRunning;
+  const hasEnded = latest?.operation === 'migrate_to' || latest?.exitCode === OCF.notRunning || hasDied(instance);
   const isMigrating = state.instances.some(
-    (instance) => instance.resource === resource && instance.pending.some(({ migration }) => migration !== null),
+    (each) => each.resource === resource && each.pending.some(({ migration }) => migration !== null),
   );
   return isOnline(node) && !isNodeFabricFenced(state, node.name) && !hasEnded && !isMigrating;
 }
