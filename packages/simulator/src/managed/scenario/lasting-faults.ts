@@ -17,6 +17,8 @@ interface LastingFault {
   /** True if Nyx finds it only when it needs the broken operation. */
   readonly isLatent?: boolean;
   readonly end: () => void;
+  /** Injects it again after a repair of another fault, which may have ended an effect that both have. */
+  readonly renew?: () => void;
 }
 
 /** Injects a fault, and returns its description. */
@@ -41,6 +43,7 @@ export class LastingFaults {
       this.open.delete(fault);
       fault.end();
     }
+    for (const { renew } of this.open) renew?.();
   }
 
   /** Returns the faults that this cluster can have. */
@@ -109,7 +112,7 @@ export class LastingFaults {
     const [sickness, setSick] = random.pick(Object.entries(SICKNESSES));
     setSick(host, true);
     const part = sickness === 'no-launch' ? 'launches' : 'disk';
-    this.open.add({ part, nodes: [host.name], end: () => setSick(host, false) });
+    this.open.add({ part, nodes: [host.name], end: () => setSick(host, false), renew: () => setSick(host, true) });
     return `${host.name} has the sickness ${sickness}`;
   }
 
