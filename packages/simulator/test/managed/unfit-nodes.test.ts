@@ -109,6 +109,21 @@ it('advises a power-off instead of a fencing if only a watchdog can fence a node
   scene.expectService('node-2');
 });
 
+it('without fencing, warns of an interruption before an unfit node is reconnected, and before it is repaired', () => {
+  const scene = Scene.started({ document: document('', 2, { fencing: 'unfenced' }), isUnjudged: true });
+  const stepOf = (summary: RegExp) =>
+    scene
+      .core('node-1')
+      .status()
+      .verdict.problems.find((each) => summary.test(each.summary))?.nextStep?.text;
+  scene.cut('node-2');
+  sicken(scene, 'node-1', 'no launches');
+  expect(stepOf(/^node-2 is not responding/)).toContain('interrupt');
+  scene.heal();
+  scene.runFor(5000);
+  expect(stepOf(/^node-1 is unfit/)).toContain('interrupt');
+});
+
 describe('an active node that cannot launch agents', () => {
   it.each<ClusterCommand>([
     { type: 'standby', nodes: ['node-1'], stopServices: false },

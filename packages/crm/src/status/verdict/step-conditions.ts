@@ -90,12 +90,16 @@ function blockersIn(facts: HealthFacts, problems: readonly ProblemDraft[]) {
 const restoresNode = (problem: ProblemDraft): boolean =>
   ['node', 'standby', 'failure', 'data'].includes(problem.kind) || excludesNode(problem);
 
-/** A node that cannot launch agents catches up on the stops that it has missed once it is repaired. */
-const unblocksResources = ({ status }: HealthFacts, problem: ProblemDraft): boolean =>
+/**
+ * A node that cannot launch agents catches up on the stops that it has missed once it is repaired. Without fencing, its
+ * probes can also find a second copy.
+ */
+const unblocksResources = ({ status, configuration }: HealthFacts, problem: ProblemDraft): boolean =>
   hasCode(problem, 'NYX_CLUSTER_NODE_UNFIT') &&
-  status.resources.some(
-    ({ state, activeOn }) => state === 'blocked' && activeOn.some((node) => problem.nodes?.includes(node)),
-  );
+  (configuration?.fencing.enabled === false ||
+    status.resources.some(
+      ({ state, activeOn }) => state === 'blocked' && activeOn.some((node) => problem.nodes?.includes(node)),
+    ));
 
 /** The cleanup of a failed stop, or of a service that still answers, lets the waiting stops proceed. */
 function resumesRecovery({ status, isFailed }: HealthFacts, { kind, state, code, nextStep }: ProblemDraft): boolean {
@@ -111,11 +115,14 @@ const nodesWithFailedStops = memoized((failures: HealthFacts['status']['failures
 ]);
 
 function returnCaution({ status, assessments, configuration }: HealthFacts): string | null {
-  if (!configuration || ![...assessments.values()].some(({ health }) => health.is === 'up')) return null;
+  if (!configuration) return null;
+  const healths = [...assessments.values()].map(({ health }) => health.is);
   const lost = status.nodes.flatMap(({ name, state }) => (state === 'lost' ? name : []));
-  if (!configuration.fencing.enabled && lost.length > 0)
+  if (!configuration.fencing.enabled && lost.length > 0 && healths.some((each) => each === 'up' || each === 'unknown'))
     return t`If a service also runs on ${listed(lost)}, the reconnection interrupts it.`;
-  return mayMoveBack(configuration) ? t`This step can move a service back, which interrupts it.` : null;
+  return healths.includes('up') && mayMoveBack(configuration)
+    ? t`This step can move a service back, which interrupts it.`
+    : null;
 }
 
 /** The status runs no scheduler. It compares each resource's location scores, plus all advisory colocations, with the lowest stickiness. */
