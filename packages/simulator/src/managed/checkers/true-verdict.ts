@@ -89,8 +89,11 @@ function isDetectablyDown(sample: Sample, host: ManagedHost, placed: PlacedPrimi
   const { history } = sample;
   if (servesOn(host, placed)) return false;
   const { changedMs, reportedMs, report } = history.instance(host, placed.primitive.id);
-  // In maintenance mode, a service outlives its manager. Only the client probe can then notice a later crash.
-  const isLeftRunning = host.isPowered && sample.status.overrides.some(({ kind }) => kind === 'maintenance');
+  // A service outlives its manager, in maintenance mode or until the fencing. Only the client probe can then notice a later
+  // crash, and the status may follow the last response until it has.
+  const isProbed = Boolean(sample.host.manager?.core.configuration?.clients.length);
+  const isLeftRunning =
+    host.isPowered && (isProbed || sample.status.overrides.some(({ kind }) => kind === 'maintenance'));
   if (!host.manager) return history.hasSpread(isLeftRunning ? changedMs + PROBE_MISSES_MS : 0);
   const { monitors, start } = placed.primitive.operations;
   // `on-fail: ignore` declares that the resource counts as running.
