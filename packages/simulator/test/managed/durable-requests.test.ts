@@ -90,3 +90,19 @@ it('a restart that has just ended is not repeated after a restart of all manager
   cluster.settle();
   expect(cluster.log.slice(before)).toEqual(['stop web node-1', 'start web node-1']);
 });
+
+it.each<ClusterCommand>([
+  { type: 'move', resource: 'service', node: 'node-2' },
+  { type: 'restart', resource: 'service' },
+])('maintenance mode ends an unfinished $type, and the service returns afterward', (command) => {
+  const cluster = Scene.started({ agent: ({ kind }) => (kind === 'stop' ? { durationMs: 3000 } : null) });
+  const before = cluster.log.length;
+  cluster.ask('node-1', command);
+  cluster.runUntil(() => cluster.log.includes('stop web node-1', before));
+  for (const begins of [true, false]) {
+    cluster.ask('node-1', { type: 'maintenance', begins, nodes: [], resources: [] });
+    cluster.settle();
+  }
+  cluster.expectService('node-1');
+  expect(cluster.log).not.toContain(`stop ${GROUP[0]} node-1`);
+});
