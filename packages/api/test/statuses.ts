@@ -146,6 +146,7 @@ function assessed(
     configuration: null,
     canFence: () => false,
     hasDiskError: () => false,
+    hasLaunchError: () => false,
     isUnmanaged: () => false,
     canStoreCommands: true,
     canStoreRecovery: true,

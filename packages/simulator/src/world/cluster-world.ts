@@ -67,6 +67,7 @@ export class ClusterWorld implements WorldTruth {
   readonly #truth = new MessageTruth();
   readonly #running = new Map<NodeId, SimulatedProcess>();
   readonly #roundTripsMs: number[] = [];
+  readonly #ignoring = new Map<NodeId, { readonly incarnation: Incarnation | null; readonly untilMs: number }>();
   /** The running processes, cached in node order. `null` when the cache is invalid. */
   #runningInOrder: readonly SimulatedProcess[] | null = null;
   readonly #records = new ProcessRecords();
@@ -419,9 +420,19 @@ export class ClusterWorld implements WorldTruth {
   #roundTrip(self: NodeId, peer: NodeId): Incarnation | null {
     const other = this.node(peer);
     const open = this.network.passes(self, peer) && this.network.passes(peer, self);
-    if (!open || !other.answers) return null;
+    if (!open || !other.answers || this.#isIgnoring(self) || this.#isIgnoring(peer)) return null;
     this.#roundTripsMs[self * this.hosts.length + peer] = this.queue.nowMs;
     return other.incarnation;
+  }
+
+  /** Makes the current process of one of two nodes ignore the heartbeats of the other over modeled links. */
+  ignorePeer(self: NodeId, untilMs: number): void {
+    this.#ignoring.set(self, { incarnation: this.node(self).incarnation, untilMs });
+  }
+
+  #isIgnoring(self: NodeId): boolean {
+    const order = this.#ignoring.get(self);
+    return order !== undefined && order.incarnation === this.node(self).incarnation && this.queue.nowMs < order.untilMs;
   }
 
   /** When `peer` last answered a heartbeat of `self` over modeled links. */

@@ -96,17 +96,44 @@ it('offers no recovery as an action to a lone node that cannot store it', () => 
   expect(step()?.text).toMatch(/^No reachable node can write.*Start or reconnect.*nyxctl recover$/);
 });
 
-it('advises a power-off instead of a fencing if only a watchdog can fence a node that cannot launch agents', () => {
-  const scene = Scene.started({ document: document('', 2, { witness: WITNESS, fencing: 'none' }) });
-  scene.awaitWitness();
-  sicken(scene, 'node-1', 'no launches');
-  const { problems } = scene.core('node-2').status().verdict;
-  expect(problems.find(({ code }) => code === UNFIT)?.nextStep).toEqual({
-    text: expect.stringMatching(/power it off, which interrupts its services\.$/),
-    action: null,
+describe('a node with only a watchdog, which cannot launch agents even after its reset', () => {
+  function sickScene() {
+    const text = document('', 2, { witness: WITNESS, fencing: 'none', hasClientProbe: true });
+    // The takeover outlasts the watchdog's wait by more than the host needs to rejoin.
+    const scene = Scene.started({
+      document: text,
+      agent: ({ kind }) => (kind === 'start' ? { durationMs: 6000 } : null),
+    });
+    scene.awaitWitness();
+    new SimulatedClients(scene.cluster);
+    sicken(scene, 'node-1', 'no launches');
+    return scene;
+  }
+
+  function expectTakeoverAfterOneReset(scene: Scene): void {
+    scene.runUntil(() => scene.placeOf('web') === 'node-2');
+    scene.runUntil(() => scene.core('node-2').status().nodes[0]?.state === 'online', 20_000, 'node-1 back');
+    scene.runFor(200_000);
+    expect(scene.log.filter((line) => line.startsWith('reset'))).toEqual(['reset node-1']);
+    expect(scene.placeOf('web')).toBe('node-2');
+  }
+
+  it('rejoins only after the takeover of a failed service', () => {
+    const scene = sickScene();
+    scene.crash('web');
+    expectTakeoverAfterOneReset(scene);
   });
-  scene.lose('node-1');
-  scene.expectService('node-2');
+
+  it('rejoins only after the takeover if an operator fences it, as the status advises', () => {
+    const scene = sickScene();
+    const { problems } = scene.core('node-2').status().verdict;
+    expect(problems.find(({ code }) => code === UNFIT)?.nextStep?.action).toMatchObject({
+      type: 'fence',
+      node: 'node-1',
+    });
+    scene.submit('node-2', { type: 'fence', node: 'node-1', confirm: 'node-1' });
+    expectTakeoverAfterOneReset(scene);
+  });
 });
 
 it('without fencing, warns of an interruption before an unfit node is reconnected, and before it is repaired', () => {
@@ -122,6 +149,13 @@ it('without fencing, warns of an interruption before an unfit node is reconnecte
   scene.heal();
   scene.runFor(5000);
   expect(stepOf(/^node-1 is unfit/)).toContain('interrupt');
+});
+
+it('without fencing, warns of no interruption before the repair of a disk', () => {
+  const scene = Scene.started({ document: document('', 2, { fencing: 'unfenced' }), isUnjudged: true });
+  sicken(scene, 'node-2', 'a failing disk');
+  const { problems } = scene.core('node-1').status().verdict;
+  expect(problems.find(({ code }) => code === UNFIT)?.nextStep?.text).toMatch(/^Repair the system disk/);
 });
 
 describe('an active node that cannot launch agents', () => {

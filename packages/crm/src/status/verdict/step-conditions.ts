@@ -94,9 +94,9 @@ const restoresNode = (problem: ProblemDraft): boolean =>
  * A node that cannot launch agents catches up on the stops that it has missed once it is repaired. Without fencing, its
  * probes can also find a second copy.
  */
-const unblocksResources = ({ status, configuration }: HealthFacts, problem: ProblemDraft): boolean =>
+const unblocksResources = ({ status, configuration, hasLaunchError }: HealthFacts, problem: ProblemDraft): boolean =>
   hasCode(problem, 'NYX_CLUSTER_NODE_UNFIT') &&
-  (configuration?.fencing.enabled === false ||
+  ((configuration?.fencing.enabled === false && problem.nodes?.some(hasLaunchError) === true) ||
     status.resources.some(
       ({ state, activeOn }) => state === 'blocked' && activeOn.some((node) => problem.nodes?.includes(node)),
     ));

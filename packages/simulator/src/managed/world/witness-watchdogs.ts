@@ -4,6 +4,7 @@
  */
 import type { WitnessAnswer, WitnessWork } from '@nyx/crm/core';
 import { FEED_GRACE_MS, WatchdogCore } from '@nyx/membership/core/guard/watchdog-core';
+import { ENFORCEMENT_SLACK_MS } from '@nyx/membership/core/links/peer-links';
 import { SUSPICION_CAP_FACTOR } from '@nyx/membership/core/links/stall-meter';
 import type { ClusterWorld } from '../../world/cluster-world.ts';
 import type { EventQueue } from '../../world/event-queue.ts';
@@ -88,7 +89,7 @@ export class WitnessWatchdogs {
 
   #serve(host: ManagedHost, work: WatchdogWork): WitnessAnswer {
     const armed = this.#armed.get(host);
-    if (work.kind === 'ask-silence') return { kind: 'silence', silentMs: this.#contact(host).silentMs };
+    if (work.kind === 'ask-silence') return { kind: 'silence', silentMs: this.#enforceSilence(host, work.enforceMs) };
     if (armed?.isResetOrdered && work.kind !== 'reset') return { kind: 'failed', reason: 'the host is being reset' };
     if (this.#failed.has(host) && work.kind !== 'disarm')
       return { kind: 'failed', reason: 'it did not reset the host' };
@@ -98,6 +99,14 @@ export class WitnessWatchdogs {
       armed.isResetOrdered = true;
     } else if (this.#armed.delete(host)) this.#cluster.say(`${host.name} disarms its watchdog`);
     return { kind: 'done' };
+  }
+
+  #enforceSilence(host: ManagedHost, forMs: number): number {
+    const { ring, queue } = this.#cluster;
+    const { silentMs } = this.#contact(host);
+    const restMs = silentMs < forMs ? forMs - silentMs + ENFORCEMENT_SLACK_MS : 0;
+    ring.ignorePeer(host.id, queue.nowMs + restMs / host.watchdog.clockRate);
+    return silentMs;
   }
 
   #arm(host: ManagedHost, settings: Settings): WitnessAnswer {
