@@ -151,6 +151,16 @@ it('without fencing, warns of an interruption before an unfit node is reconnecte
   expect(stepOf(/^node-1 is unfit/)).toContain('interrupt');
 });
 
+it('without fencing, warns of an interruption before a reconnection even if the service is down on this side', () => {
+  const scene = Scene.started({ document: document('', 2, { fencing: 'unfenced' }), isUnjudged: true });
+  scene.write('node-2', { scope: 'ban', owner: 'node-2', name: 'web', value: 'true', delayMs: null });
+  scene.cut('node-2');
+  scene.runFor(30_000);
+  const { problems, services } = scene.core('node-2').status().verdict;
+  expect(services).toMatchObject([{ state: 'down' }]);
+  expect(problems.find(({ kind }) => kind === 'node')?.nextStep?.text).toContain('interrupt');
+});
+
 it('without fencing, warns of no interruption before the repair of a disk', () => {
   const scene = Scene.started({ document: document('', 2, { fencing: 'unfenced' }), isUnjudged: true });
   sicken(scene, 'node-2', 'a failing disk');

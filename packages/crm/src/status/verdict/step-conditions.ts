@@ -116,11 +116,11 @@ const nodesWithFailedStops = memoized((failures: HealthFacts['status']['failures
 
 function returnCaution({ status, assessments, configuration }: HealthFacts): string | null {
   if (!configuration) return null;
-  const healths = [...assessments.values()].map(({ health }) => health.is);
   const lost = status.nodes.flatMap(({ name, state }) => (state === 'lost' ? name : []));
-  if (!configuration.fencing.enabled && lost.length > 0 && healths.some((each) => each === 'up' || each === 'unknown'))
-    return t`If a service also runs on ${listed(lost)}, the reconnection interrupts it.`;
-  return healths.includes('up') && mayMoveBack(configuration)
+  // A service that is down in this partition may be working in the other.
+  if (!configuration.fencing.enabled && lost.length > 0)
+    return t`If a service still runs on ${listed(lost)}, the reconnection can interrupt it.`;
+  return [...assessments.values()].some(({ health }) => health.is === 'up') && mayMoveBack(configuration)
     ? t`This step can move a service back, which interrupts it.`
     : null;
 }
