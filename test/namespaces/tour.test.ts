@@ -242,7 +242,7 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     await type('nyxctl cleanup RESOURCE', { RESOURCE: 'web' });
     await type('nyxctl cleanup [RESOURCE]', { '[RESOURCE]': 'data' });
     await goesOn('nyxctl events --follow', 'on trial', `${pages.take('nyxctl cleanup')} --reason 'on trial'`);
-    await says('nyxctl events --since 1min', 'on trial');
+    await says('nyxctl events --since 1min', 'on trial', { '1min': '1h' });
   });
 
   it('add, sign out and delete users', async () => {
