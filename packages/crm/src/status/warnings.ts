@@ -27,7 +27,7 @@ import { replicaWarnings } from './replica-status.ts';
 import { standbyWarnings } from './standby-on-fail.ts';
 import type { StatusInput } from './view-input.ts';
 import { recoveryRemedy, waitWarnings } from './waits.ts';
-import { awaitsWatchdogOf, witnessStatus } from './witness-status.ts';
+import { awaitsWatchdogOf, hasPeerWon, lacksWin, witnessStatus } from './witness-status.ts';
 import { witnessWarnings } from './witness-warnings.ts';
 
 /** Returns all warnings. `resources` is the resource list of the same status. */
@@ -223,6 +223,8 @@ const failedFencingWarnings = (input: StatusInput): DetailedWarning[] =>
   pendingFencing(input.state).flatMap(({ target, phase, attempt, lastError }): DetailedWarning[] => {
     const hasDevice = phase !== 'no-device';
     if (awaitsWatchdogOf(input, target) || (hasDevice && lastError === null)) return [];
+    // This is an earlier order to reset, perhaps for this node. The witness decides first, and has its own problem.
+    if (!hasDevice && (lacksWin(input) || hasPeerWon(input))) return [];
     const error = renderPhrase(lastError ?? t`no device can fence it`);
     const repair = hasDevice
       ? t`Repair the fence device. Nyx retries automatically.`

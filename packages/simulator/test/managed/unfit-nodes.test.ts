@@ -111,7 +111,14 @@ describe('a node with only a watchdog, which cannot launch agents even after its
   }
 
   function expectTakeoverAfterOneReset(scene: Scene): void {
-    scene.runUntil(() => scene.placeOf('web') === 'node-2');
+    const summaries = new Set<string>();
+    scene.runUntil(() => {
+      for (const { manager } of scene.cluster.hosts)
+        for (const { summary } of manager?.core.status().verdict.problems ?? []) summaries.add(summary);
+      scene.runFor(250);
+      return scene.placeOf('web') === 'node-2';
+    });
+    expect([...summaries].join('\n')).not.toContain('could not be fenced');
     scene.runUntil(() => scene.core('node-2').status().nodes[0]?.state === 'online', 20_000, 'node-1 back');
     scene.runFor(200_000);
     expect(scene.log.filter((line) => line.startsWith('reset'))).toEqual(['reset node-1']);
@@ -156,9 +163,11 @@ it('without fencing, warns of an interruption before a reconnection even if the 
   scene.write('node-2', { scope: 'ban', owner: 'node-2', name: 'web', value: 'true', delayMs: null });
   scene.cut('node-2');
   scene.runFor(30_000);
-  const { problems, services } = scene.core('node-2').status().verdict;
-  expect(services).toMatchObject([{ state: 'down' }]);
-  expect(problems.find(({ kind }) => kind === 'node')?.nextStep?.text).toContain('interrupt');
+  const { problems, state } = scene.core('node-2').status().verdict;
+  expect(state).toBe('down');
+  expect(problems.find(({ summary }) => summary === 'node-1 is not responding.')?.nextStep?.text).toContain(
+    'interrupt',
+  );
 });
 
 it('without fencing, warns of no interruption before the repair of a disk', () => {
