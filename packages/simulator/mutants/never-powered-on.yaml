@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/powered-on-into-partition.t
 edits:
   - file: packages/crm/src/dc/fencing/fencing-reconciler.ts
     find: |
-      isPowerOnDue = view.state.settled
+      isPowerOnDue = hasTakeoverEnded(view.state)
     replace: |
       isPowerOnDue = false
