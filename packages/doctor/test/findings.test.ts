@@ -320,7 +320,7 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
     cluster.document = DOCUMENT.replace(/, 10\.77\.1\.\d/g, '');
   },
   'fencing-fails': ({ alpha }) => {
-    of(alpha.devices).failure = 'Unable to obtain correct plug status or plug is not available';
+    of(alpha.devices).failure = 'the BMC did not report a power state';
   },
   'fencing-lies': ({ alpha }) => {
     of(alpha.devices).power = 'off';

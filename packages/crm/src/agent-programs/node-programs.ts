@@ -67,5 +67,7 @@ export const errorMeanings: AgentProgram = ({ words }) => {
     return [...EXIT_MEANINGS].map(([code, meaning]) => `${String(code).padStart(3)}: ${meaning}\n`).join('');
   }
   if (numbers.length === 0) throw unsupportedCall('Nyx does not support crm_error without an exit code');
-  return numbers.map((number) => `${EXIT_MEANINGS.get(Number(number)) ?? 'Unknown exit status'}\n`).join('');
+  return numbers
+    .map((number) => `${EXIT_MEANINGS.get(Number(number)) ?? 'This exit code has no defined meaning'}\n`)
+    .join('');
 };

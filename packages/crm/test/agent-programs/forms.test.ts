@@ -19,7 +19,7 @@ const DRBD_ATTRIBUTES =
 /** The calls of each agent, in the order it makes them. The calling agent's resource is `web`. */
 const CALLS: Readonly<Record<string, readonly Step[]>> = {
   'ocf-shellfuncs': [
-    ['pacemakerd -$ | grep "Pacemaker .*" | awk \'{ print $2 }\'', /^[2-9]\.\d+\.\d+\n$/],
+    ['pacemakerd -$', /^Pacemaker [2-9]\.\d+\.\d+\n/],
     ['crm_node -n', 'alpha\n'],
     ['$HA_SBIN_DIR/crm_attribute -p -v 5', ''],
     ['$HA_SBIN_DIR/crm_attribute -p -G -q', '5\n'],
@@ -29,10 +29,8 @@ const CALLS: Readonly<Record<string, readonly Step[]>> = {
     ['$HA_SBIN_DIR/crm_attribute -p -D', ''],
     ['$HA_SBIN_DIR/crm_attribute -p -D', ''],
     ['$HA_SBIN_DIR/crm_master -l reboot -G -q', '', NOT_SET],
-    [
-      'bash -c "CIB_file=<($HA_SBIN_DIR/cibadmin -Q | sed \'s/validate-with=\\"[^\\"]*\\"/validate-with=\\"none\\"/\') $HA_SBIN_DIR/crm_mon -1X" | grep -c "<crm_mon"',
-      '1\n',
-    ],
+    ['$HA_SBIN_DIR/cibadmin -Q', /<cib [^>]*validate-with="[^"]+"/],
+    ['CIB_file=/dev/null $HA_SBIN_DIR/crm_mon -1X', /<crm_mon /],
   ],
   'azure-events': [
     ['crm_attribute --name azName --update nyx-vm-1 --node alpha', ''],
@@ -42,11 +40,11 @@ const CALLS: Readonly<Record<string, readonly Step[]>> = {
     ['crm_attribute --name lastDocVersion --query --quiet --default "" --node alpha', '\n'],
     ['crm_attribute --name azName --delete --node alpha', ''],
     ['crm_node --list', '1 alpha member\n2 beta member\n'],
-    ['crm_resource --list-operations -N alpha | grep web_start', /^web\t\(ocf:heartbeat:nginx\).*: complete\n$/],
+    ['crm_resource --list-operations -N alpha', /^web\t\(ocf:heartbeat:nginx\).*web_start.*: complete$/m],
     ['crm_simulate -Ls', 'Transition Summary:\n'],
   ],
   'controld (Pacemaker)': [
-    ['stonith_admin -H \'*\' --output-as xml | grep -q "extended-status=\\"pending\\""', '', 1],
+    ["stonith_admin -H '*' --output-as xml", /^(?!.*extended-status="pending").*<list /s],
     ['stonith_admin --history=beta --output-as=xml | grep -c "<list name=.*count=\\"0\\""', '1\n'],
     ['crm_mon --output-as=xml --exclude=all --include=options | grep -c "<cluster_options"', '1\n'],
   ],
@@ -58,7 +56,7 @@ const CALLS: Readonly<Record<string, readonly Step[]>> = {
     ['crm_attribute -n runs_ers_NYX -l reboot', 'scope=status  name=runs_ers_NYX value=1\n'],
   ],
   db2: [
-    ['crm_node -l | while read id node member; do echo "$node:$member"; done', 'alpha:member\nbeta:member\n'],
+    ['crm_node -l', '1 alpha member\n2 beta member\n'],
     ['crm_attribute -l forever --node=beta -n db2hadr_fal -v S0000001.LOG', ''],
     ['crm_attribute -l forever -n db2hadr_fal -G --quiet', '', NOT_SET],
   ],
@@ -76,16 +74,16 @@ const CALLS: Readonly<Record<string, readonly Step[]>> = {
     ['$HA_SBIN_DIR/crm_node -q', '1\n'],
     ['crm_mon -1X | grep -c "<node name=.*unclean=\\"false\\".* type=\\"member\\""', '2\n'],
     [
-      'crm_mon -1 --output-as=xml | grep -i -E "resource.*id=\\"web\\".*role=\\"Started\\".*active=\\"true\\".*orphaned=\\"false\\".*failed=\\"false\\"" | wc -l',
-      '1\n',
+      'crm_mon -1 --output-as=xml',
+      /<resource id="web".* role="Started".* active="true".* orphaned="false".* failed="false"/,
     ],
   ],
   'machine-info, SysInfo, openstack-info, lxd-info': [
     ['$HA_SBIN_DIR/attrd_updater -d 0s -S status -n machines -v 3', ''],
     ['$HA_SBIN_DIR/attrd_updater -d 0 -n openstack_id -v "b1946ac9"', ''],
     [
-      '$HA_SBIN_DIR/attrd_updater --query -n openstack_id -N $(crm_node -n) | awk -F= \'{gsub("\\"","");print $NF}\'',
-      'b1946ac9\n',
+      '$HA_SBIN_DIR/attrd_updater --query -n openstack_id -N alpha',
+      'name="openstack_id" host="alpha" value="b1946ac9"\n',
     ],
     ['$HA_SBIN_DIR/attrd_updater -d 0s -D -S state -n machines', ''],
   ],
@@ -106,7 +104,7 @@ const CALLS: Readonly<Record<string, readonly Step[]>> = {
   ],
   mysql: [
     [`${REPLICATION} -v "alpha|mysql-bin.000003|107"`, ''],
-    [`${REPLICATION} --query  -q | cut -d'|' -f2`, 'mysql-bin.000003\n'],
+    [`${REPLICATION} --query  -q`, 'alpha|mysql-bin.000003|107\n'],
     ['$HA_SBIN_DIR/crm_attribute -N alpha  -l reboot --name readable -v 1', ''],
     ['$HA_SBIN_DIR/crm_attribute -N alpha  -l reboot --name readable --query -q', '1\n'],
     ['$HA_SBIN_DIR/crm_attribute -N alpha  -l forever -n web_mysql_master_IP -q -G', '', NOT_SET],
@@ -124,7 +122,7 @@ const CALLS: Readonly<Record<string, readonly Step[]>> = {
     ['$HA_SBIN_DIR/crm_attribute -l forever -N alpha -n web-data-status -G -q', 'LATEST\n'],
     ['attrd_updater -n "web-receiver-status" -v "normal (master)"', ''],
     ['attrd_updater -n "web-receiver-status" -D', ''],
-    ['crm_mon -1 --as-xml | grep -q -i "<node name=\\"beta\\" .* online=\\"true\\""', ''],
+    ['crm_mon -1 --as-xml', /<node name="beta" .* online="true"/],
     ['$HA_SBIN_DIR/crm_resource -B -r $OCF_RESOURCE_INSTANCE -N beta -Q', ''],
     ['crm_mon -1 --as-xml | grep -c "<ban .*resource=\\"web\\" node=\\"beta\\""', '1\n'],
     ['$HA_SBIN_DIR/crm_resource --clear -r web -N beta', ''],
@@ -132,26 +130,23 @@ const CALLS: Readonly<Record<string, readonly Step[]>> = {
   'rabbitmq-cluster': [
     ['$HA_SBIN_DIR/crm_attribute -N alpha -l reboot --name rmq-node-attr-web -v rabbit@alpha', ''],
     [
-      'cibadmin -Q --xpath "//node_state[@crmd=\'online\']//nvpair[@name=\'rmq-node-attr-web\']" | grep rmq-node-attr-web | sed -n -e "s/^.*value=.\\(.*\\)\\".*$/\\1/p"',
-      'rabbit@alpha\n',
+      `cibadmin -Q --xpath "//node_state[@crmd='online']//nvpair[@name='rmq-node-attr-web']"`,
+      /^<nvpair .*name="rmq-node-attr-web" value="rabbit@alpha"[^"]*\n$/,
     ],
     ['cibadmin -Q --xpath "//node_state//nvpair[@name=\'nothing\']"', '', NOT_SET],
     ['crm_mon -r --as-xml | grep -c "<node name=.* online=\\"true\\" standby=\\"false\\""', '2\n'],
   ],
   'rabbitmq-server-ha': [
     ['crm_master -N alpha -l reboot -v 1', ''],
-    ["crm_node -l -p | sed -e '/(null)/d'", 'alpha beta\n'],
+    ['crm_node -l -p', 'alpha beta\n'],
     ["crm_attribute -N alpha -l reboot --name 'rabbit-master' --update 'true'", ''],
     [
-      `crm_attribute -N alpha -l reboot --name 'rabbit-master' --query | awk '{print $3}' | awk -F "=" '{print $2}'`,
-      'true\n',
+      "crm_attribute -N alpha -l reboot --name 'rabbit-master' --query",
+      'scope=status  name=rabbit-master value=true\n',
     ],
     ["crm_attribute -N alpha -l reboot --name 'rabbit-master' --delete", ''],
     ['attrd_updater -p --name "timeouts" --node "alpha" --update "2"', ''],
-    [
-      'attrd_updater -p --name "timeouts" --node "alpha" --query | awk \'{ gsub(/"/, "", $3); print $3 }\'',
-      'value=2\n',
-    ],
+    ['attrd_updater -p --name "timeouts" --node "alpha" --query', 'name="timeouts" host="alpha" value="2"\n'],
   ],
   redis: [
     ['crm_attribute --type crm_config --name web_REPL_INFO -s redis_replication -v "alpha" -q', ''],
@@ -183,10 +178,7 @@ const CALLS: Readonly<Record<string, readonly Step[]>> = {
     ['attrd_updater -n drbd-promotion-score-r0 --update-both 10100 --delay 1', ''],
     ['crm_attribute --lifetime reboot --query --name drbd-promotion-score --quiet', 'STARTED at 2026-01-01\n'],
     ['until cibadmin -Q --xpath "$DRBD_ATTRIBUTES" >/dev/null 2>&1; do sleep 0.1; done', ''],
-    [
-      'cibadmin -Q --xpath "$DRBD_ATTRIBUTES" 2>/dev/null | sed -ne \'s,^.* name="drbd-promotion-score-\\([^"]*\\)".*,\\1,p\'',
-      'r0\n',
-    ],
+    ['cibadmin -Q --xpath "$DRBD_ATTRIBUTES"', /^<nvpair .*name="drbd-promotion-score-r0" value="10100".*\n$/],
     ['attrd_updater -n drbd-promotion-score-r0 --delete', ''],
     ['attrd_updater -n drbd-promotion-score-r0 --update-delay --delay 0', ''],
   ],

@@ -208,9 +208,9 @@ const PLAIN_REASONS: Readonly<Record<PlainReasonCode, () => string>> = {
   'quorum-freeze': () =>
     t`this partition has no quorum, so it keeps its running resources but starts no others (no-quorum-policy is freeze)`,
   'prerequisite-blocked': () => t`a prerequisite action is blocked`,
-  'join-timeout': () => t`peer pending timed out on joining the process group`,
-  'manager-lost': () => t`peer process is no longer available`,
-  'node-lost': () => t`peer is no longer part of the cluster`,
+  'join-timeout': () => t`the node's manager did not join in time`,
+  'manager-lost': () => t`the node's manager has stopped responding`,
+  'node-lost': () => t`the node left without a graceful shutdown`,
   'never-seen': () => t`node has not been seen since the cluster started`,
   unclean: () => t`node is unclean`,
   'cannot-stop': () => t`a resource on the node cannot be stopped`,

@@ -42,7 +42,7 @@ type Standing = NodeRecord['standings'][number]['standing'];
 
 export const UNFIT_DISK_STATES = ['Inconsistent', 'Outdated', 'Failed', 'Diskless'] as const;
 
-/** The score that the agent documents as "do not promote, unless this is your only option". */
+/** The promotion score that DRBD's agent gives a disk which should be promoted only as a last resort. */
 const LAST_RESORT_SCORE = '5';
 
 /**
