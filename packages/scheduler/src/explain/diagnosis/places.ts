@@ -191,11 +191,12 @@ function besideMembers(lookup: PlanIndex, member: ResourceAssignment, node: stri
 }
 
 function byColocation(lookup: PlanIndex, member: ResourceAssignment, node: string, id: string): readonly Cause[] {
-  return lookup
-    .colocations(id, member.resource)
-    .flatMap((constraint) =>
-      'sets' in constraint ? withinSets(lookup, member, node, constraint) : besides(lookup, member, node, constraint),
-    );
+  const constraints = lookup.colocations(id, member.resource);
+  // The constraint names another member of the group.
+  if (constraints.length === 0) return besideMembers(lookup, member, node);
+  return constraints.flatMap((constraint) =>
+    'sets' in constraint ? withinSets(lookup, member, node, constraint) : besides(lookup, member, node, constraint),
+  );
 }
 
 /**
