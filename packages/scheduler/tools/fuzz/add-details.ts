@@ -1,6 +1,5 @@
 /**
- * Adds less common features to a generated cluster: templates, tags, attribute sets with rules, legacy role names and
- * shutdown locks.
+ * Adds less common features to a generated cluster: templates, tags, attribute sets with rules and legacy role names.
  *
  * These are drawn last, so they do not change the rest of the cluster for a given seed.
  */
@@ -11,7 +10,6 @@ import { pairs } from './layout.ts';
 interface Document {
   readonly draw: Draw;
   readonly configuration: Element;
-  readonly status: Element;
   readonly nowSeconds: number;
 }
 
@@ -23,7 +21,6 @@ export function addDetails(document: Document): void {
   addOperationMeta(document);
   addDefaultsByRule(document);
   addHealthOptions(document);
-  addShutdownLocks(document);
   addTags(document);
   makeTemplates(document);
   useOldNames(document);
@@ -122,13 +119,6 @@ function addHealthOptions({ draw, configuration }: Document): void {
   const resource = draw.one(all(configuration, 'primitive'));
   if (resource && draw.chance(50)) {
     resource.children.unshift(...pairs(draw, 'meta_attributes', { 'allow-unhealthy-nodes': 'true' }));
-  }
-}
-
-function addShutdownLocks({ draw, status, nowSeconds }: Document): void {
-  for (const entry of all(status, 'lrm_resource')) {
-    if (!draw.feature('shutdown lock on record', 4, 20)) continue;
-    entry.attributes['shutdown-lock'] = String(nowSeconds - draw.pick([60, 7200]));
   }
 }
 

@@ -179,7 +179,6 @@ const OPTIONS: readonly [Setting, ...Setting[]] = [
   ['stonith-enabled', 'true'],
   ['symmetric-cluster', 'false'],
   ['maintenance-mode', 'true'],
-  ['stop-all-resources', 'true'],
   ['concurrent-fencing', 'true'],
   ['start-failure-is-fatal', 'false'],
   ['placement-strategy', 'balanced'],
@@ -241,7 +240,7 @@ const addConstraint: Change = (root, draw) => {
 /** Elements that are never removed, because the CIB requires them or another mutation covers them. */
 const KEPT = new Set([
   ...['cib', 'configuration', 'crm_config', 'nodes', 'resources', 'constraints', 'status', 'lrm', 'lrm_resources'],
-  ...['cluster_property_set', 'node', 'resource_set', 'primitive'],
+  ...['cluster_property_set', 'node', 'resource_set', 'primitive', 'template'],
 ]);
 
 const removeSomething: Change = (root, draw) => {

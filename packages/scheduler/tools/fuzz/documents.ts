@@ -40,7 +40,7 @@ export function readDocument(path: string): ClusterDocument {
   return { name: (folder ?? path.slice(0, -'.xml'.length)).split('/').at(-1) ?? path, root, nowMs };
 }
 
-const ownedCopy = ({ name, attributes, children }: XmlElement): Element => ({
+export const ownedCopy = ({ name, attributes, children }: XmlElement): Element => ({
   name,
   attributes: { ...attributes },
   children: children.map(ownedCopy),

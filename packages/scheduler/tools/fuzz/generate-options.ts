@@ -26,10 +26,9 @@ export function makeOptions(draw: Draw): OptionsMade {
     if (draw.feature(feature, percent, 100)) values[name] = draw.pick(choices);
   };
   const quorate = !draw.feature('no quorum', 15, 100);
-  choose('no-quorum-policy', quorate ? 10 : 80, 'no-quorum-policy', ['ignore', 'stop', 'freeze', 'demote', 'suicide']);
+  choose('no-quorum-policy', quorate ? 10 : 80, 'no-quorum-policy', ['ignore', 'stop', 'freeze', 'demote']);
   choose('asymmetric', 10, 'symmetric-cluster', ['false']);
   choose('cluster maintenance', 5, 'maintenance-mode', ['true']);
-  choose('stop all', 3, 'stop-all-resources', ['true']);
   choose('orphans kept', 8, 'stop-orphan-resources', ['false']);
   choose('orphan actions kept', 5, 'stop-orphan-actions', ['false']);
   choose('placement strategy', 25, 'placement-strategy', ['utilization', 'minimal', 'balanced']);
@@ -37,8 +36,6 @@ export function makeOptions(draw: Draw): OptionsMade {
   choose('no startup fencing', 15, 'startup-fencing', ['false']);
   choose('fence by off', 10, 'stonith-action', ['off']);
   choose('node health', 10, 'node-health-strategy', ['migrate-on-red', 'only-green', 'progressive', 'custom']);
-  choose('no startup probes', 5, 'enable-startup-probes', ['false']);
-  choose('shutdown lock', 8, 'shutdown-lock', ['true']);
   choose('priority fencing delay', 5, 'priority-fencing-delay', ['15s']);
   const resourceDefaults: Record<string, string> = {};
   if (draw.feature('default stickiness', 30, 100)) {

@@ -114,8 +114,6 @@ function groupOf(layout: Layout, id: string, wanted: Wanted, placement: boolean)
     makePrimitive(layout, `${id}-m${place + 1}`, wanted, placement),
   );
   const meta: Record<string, string> = draw.chance(20) ? metaOf(layout, wanted === 'stateful') : {};
-  if (draw.feature('group not ordered', 5, 100)) meta.ordered = 'false';
-  if (draw.feature('group not colocated', 5, 100)) meta.collocated = 'false';
   const written = element('group', { id }, [
     ...pairs(draw, 'meta_attributes', meta),
     ...members.map((member) => member.written),

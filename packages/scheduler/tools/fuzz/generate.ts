@@ -12,7 +12,7 @@ import { makeOptions } from './generate-options.ts';
 import { makeResources } from './generate-resources.ts';
 import { makeStatus } from './generate-status.ts';
 import type { Layout } from './layout.ts';
-import type { Theme } from './themes.ts';
+import { THEMES, type Theme } from './themes.ts';
 
 /** The current time in every generated cluster. */
 export const GENERATED_NOW_MS = Date.UTC(2026, 6, 1);
@@ -64,7 +64,13 @@ export function generateCluster(seed: number, theme: Theme | null = null): Gener
     ...topology,
     ...options.defaults,
   ]);
-  addDetails({ draw, configuration, status, nowSeconds: layout.nowSeconds });
+  addDetails({ draw, configuration, nowSeconds: layout.nowSeconds });
   const root = element('cib', { ...CIB_ATTRIBUTES, 'have-quorum': options.quorate ? 1 : 0 }, [configuration, status]);
   return { seed, root, cib: write(root), nowMs: GENERATED_NOW_MS, features: [...draw.features].sort() };
+}
+
+/** Returns the cluster for a seed, which also selects the theme. Half of the seeds have none. */
+export function generateWithAnyTheme(seed: number): GeneratedCluster {
+  const themes = Object.keys(THEMES) as Theme[];
+  return generateCluster(seed, themes[seed % (2 * themes.length)] ?? null);
 }
