@@ -1,9 +1,10 @@
 /** `pnpm compare build`: runs simulated histories through the working tree and another commit, and compares their safety data. */
-import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { filesOf } from '../suites.ts';
+import { checkOut, commitNamed, exit, git, REPOSITORY } from './checkout.ts';
 import { BASELINE_FILE, currentSchemas } from './schema-baseline.ts';
 
 const HELP = `pnpm compare build [OPTION...] [COMMIT]: check that the working tree can share a cluster with COMMIT
@@ -25,7 +26,6 @@ If the builds differ, a cluster that has both would freeze.
 - Until 1.0 is released, commit the change, and run: pnpm compare build --pin
 - After 1.0, the change needs a feature level. See docs/internals/crm/feature-levels.md.`;
 
-const REPOSITORY = join(import.meta.dirname, '..', '..');
 const PIN_FILE = join(import.meta.dirname, 'pinned-commit');
 const SCENES = 'packages/simulator/test/replay/replay.test.ts';
 /** Each gets fresh seeds, besides the fully random clusters. */
@@ -33,13 +33,6 @@ const SCENARIOS = ['witness', 'settings', 'shapes', 'recoveries', 'migrations'];
 /** The second build makes every test slower. Each simulation has a limit in virtual time. */
 const NO_TIMEOUTS = ['--testTimeout', '0', '--hookTimeout', '0'];
 const SEEDS_PER_SCENARIO = 10;
-
-const git = (...words: string[]): string => execFileSync('git', words, { cwd: REPOSITORY, encoding: 'utf8' }).trim();
-
-function exit(status: number, message: string): never {
-  (status === 0 ? process.stdout : process.stderr).write(`${message}\n`);
-  process.exit(status);
-}
 
 function readOptions() {
   const flag = { type: 'boolean' } as const;
@@ -50,30 +43,6 @@ function readOptions() {
   } catch (error) {
     return exit(2, `${error}\n\n${HELP}`);
   }
-}
-
-function commitNamed(name: string): string {
-  try {
-    return git('rev-parse', '--verify', '--quiet', `${name}^{commit}`);
-  } catch {
-    return exit(2, `This repository has no commit ${name}. If the clone is shallow, run: git fetch --unshallow`);
-  }
-}
-
-/** Returns a directory with the sources of `commit`, and with the dependencies of its own lock file. */
-function checkOut(commit: string): string {
-  const cwd = join(REPOSITORY, '.cache', 'builds', commit);
-  const marker = join(cwd, 'installed');
-  if (existsSync(marker)) return cwd;
-  mkdirSync(cwd, { recursive: true });
-  const input = execFileSync('git', ['--git-dir', git('rev-parse', '--absolute-git-dir'), 'archive', commit], {
-    maxBuffer: Infinity,
-  });
-  execFileSync('tar', ['-x'], { cwd, input });
-  const install = ['install', '--frozen-lockfile', '--prefer-offline', '--prod', '--filter', '@nyx/crm...'];
-  execFileSync('pnpm', install, { cwd, stdio: 'inherit' });
-  writeFileSync(marker, '');
-  return cwd;
 }
 
 /**

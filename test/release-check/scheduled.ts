@@ -72,6 +72,7 @@ const FEATURES: readonly Check[] = [
   ]),
   check('scheduler', 'placement, ordering or recovery', [
     step('fuzz', 2, 'pnpm fuzz scheduler'),
+    step('plans', 2, 'pnpm compare plans'),
     step('pacemaker', 15, 'pnpm compare pacemaker'),
   ]),
   check('drbd', 'the support for DRBD, promotion or fencing', [

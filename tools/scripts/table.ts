@@ -106,6 +106,7 @@ export const SCRIPTS: Readonly<Record<string, Script>> = {
     summary: 'Compare this build with another implementation',
     commands: {
       build: withOwnHelp('Another commit, which must derive the same safety data', 'test/other-build/compare-build.ts'),
+      plans: withOwnHelp("Another commit's scheduler, by outcomes and waits", 'test/other-build/compare-plans.ts'),
       pacemaker: withOwnHelp('Pacemaker, on real nodes', 'tools/compare/compare.ts'),
       conformance: withOwnHelp("The scheduler's conformance cases", 'packages/scheduler/tools/conformance.ts'),
     },

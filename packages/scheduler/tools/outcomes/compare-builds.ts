@@ -1,0 +1,98 @@
+/** Compares the answers of two builds of Nyx to one input. */
+import { isDeepStrictEqual } from 'node:util';
+import type { Planned, PlannedInstance } from './answer.ts';
+import { type Difference, fault, question, without } from './difference.ts';
+import { compareFacts, outcomeOf } from './outcome.ts';
+import type { Relations } from './relations.ts';
+import type { Step } from './step.ts';
+import { CHANGING, compareWaits, keyOf } from './waits.ts';
+
+export function compareBuilds(theirs: Planned, ours: Planned, relations: Relations): readonly Difference[] {
+  const both = <T>(read: (answer: Planned) => T): [T, T] => [read(theirs), read(ours)];
+  const keysOf = (steps: readonly Step[]) => steps.map((step) => keyOf(step, relations));
+  const labeled = (label: string, differences: readonly Difference[]) =>
+    differences.map((each) => ({ ...each, kind: `${label}: ${each.kind}` }));
+  const firstSteps = compareFacts(...both((answer) => keysOf(stepsOf(answer))));
+  return [
+    ...labeled('outcome', [
+      ...compareFacts(...both((answer) => outcomeOf(answer, relations))),
+      ...compareFacts(...both((answer) => keysOf(answer.monitorsAtEnd))),
+      ...(theirs.hasSettled && !ours.hasSettled ? [fault('does not settle', 'the other build does')] : []),
+      ...(ours.hasSettled && !theirs.hasSettled ? [question('settles', 'the other build does not')] : []),
+    ]),
+    ...labeled('first plan', [
+      ...firstSteps.map((each) => ({ ...each, isFault: each.kind.startsWith('fence ') })),
+      ...stepsDespiteBlock(theirs, ours, relations),
+      ...compareWaits(theirs.firstPlan, ours.firstPlan, relations),
+    ]),
+    ...labeled('agents', [
+      ...compareArguments(theirs, ours, relations),
+      ...compareVariables(...both((answer) => notificationVariables(answer, relations))),
+    ]),
+  ];
+}
+
+const stepsOf = ({ firstPlan }: Planned): readonly Step[] => firstPlan.steps.filter((step) => step !== null);
+
+/** Returns a fault for each step of our first plan that the other build withholds, because its instance is blocked. */
+function stepsDespiteBlock(theirs: Planned, ours: Planned, relations: Relations): readonly Difference[] {
+  const blocked = theirs.instances.filter(({ isBlocked }) => isBlocked);
+  const allowed = new Set(stepsOf(theirs).map((step) => keyOf(step, relations)));
+  const isOf = (step: Step, { resource, currentNodes, nextNode }: PlannedInstance): boolean =>
+    relations.nameOf(resource) === relations.nameOf(step.resource) &&
+    (!relations.isAnonymous(resource) || [...currentNodes, nextNode].includes(step.node));
+  return stepsOf(ours)
+    .filter((step) => CHANGING.includes(step.verb) && !allowed.has(keyOf(step, relations)))
+    .filter((step) => blocked.some((instance) => isOf(step, instance)))
+    .map((step) => fault(`begins a blocked ${step.verb}`, keyOf(step, relations)));
+}
+
+function compareArguments(theirs: Planned, ours: Planned, relations: Relations): readonly Difference[] {
+  const byKey = ({ firstPlan, arguments: values }: Planned) =>
+    Map.groupBy(
+      firstPlan.steps.flatMap((step, index) => (step ? [{ step, values: values[index] ?? {} }] : [])),
+      ({ step }) => keyOf(step, relations),
+    );
+  const expected = byKey(theirs);
+  return [...byKey(ours)].flatMap(([key, actions]) =>
+    actions.flatMap(({ step, values }) => {
+      // Two anonymous instances on one node have the same key.
+      const partners = expected.get(key) ?? [];
+      const wanted = (partners.find((each) => each.values.recordedAs === values.recordedAs) ?? partners[0])?.values;
+      return Object.entries(wanted ?? {})
+        .filter(([name, value]) => !isDeepStrictEqual(value, values[name]))
+        .map(([name, value]) =>
+          question(
+            `${name} of ${step.verb}`,
+            `${key}: ${JSON.stringify(value)} became ${JSON.stringify(values[name])}`,
+          ),
+        );
+    }),
+  );
+}
+
+/**
+ * Returns the entries of the lists that the manager takes from a plan for the variables `CRM_meta_notify_*`, such as
+ * `promoted db @n1`. See `packages/crm/src/dc/planning/instance-lists.ts`.
+ */
+function notificationVariables(answer: Planned, relations: Relations): readonly string[] {
+  const isNotified = ({ resource }: { readonly resource: string }): boolean =>
+    relations.cloneOf(resource) !== null && relations.isSet(resource, 'notify');
+  const planned = stepsOf(answer).filter((step) => isNotified(step) && CHANGING.includes(step.verb));
+  const instances = answer.instances.filter(isNotified);
+  const present = instances.flatMap(({ resource, currentRole, currentNodes }) => {
+    const name = relations.nameOf(resource);
+    return currentNodes.length === 0
+      ? [`inactive ${name}`]
+      : currentNodes.map((node) => `${currentRole.toLowerCase()} ${name} @${node}`);
+  });
+  const available = instances.flatMap(({ top, availableNodes }) =>
+    availableNodes.map((node) => `available ${top} @${node}`),
+  );
+  return [...planned.map((step) => keyOf(step, relations)), ...present, ...new Set(available)];
+}
+
+const compareVariables = (theirs: readonly string[], ours: readonly string[]): readonly Difference[] => [
+  ...without(theirs, ours).map((entry) => question(`notification list ${entry.split(' ')[0]}`, `only there: ${entry}`)),
+  ...without(ours, theirs).map((entry) => question(`notification list ${entry.split(' ')[0]}`, `only here: ${entry}`)),
+];

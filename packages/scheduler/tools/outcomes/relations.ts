@@ -1,0 +1,167 @@
+/**
+ * What the configuration says about the resources of a comparison, and about their order. It shares no logic with the
+ * scheduler, and follows `docs/reference/configuration.md`.
+ */
+import { type ClusterModel, type OrderedOperation, type ResourceModel, resourceActivity } from '../../src/index.ts';
+import { configuredTree, primitivesIn } from '../../src/model/resource-tree.ts';
+
+type Order = ClusterModel['constraints']['orders'][number];
+
+/** The operation of each of the primitives. */
+interface Stage {
+  readonly primitives: readonly string[];
+  readonly operation: OrderedOperation;
+}
+
+/** A local link holds only between the instances on one node. */
+interface Link {
+  readonly to: string;
+  readonly isLocal: boolean;
+}
+
+const OPPOSITE = { start: 'stop', stop: 'start', promote: 'demote', demote: 'promote' } as const;
+
+export const primitiveOf = (resource: string): string => resource.replace(/(:\d+)+$/, '');
+const isTrue = (value: string | undefined): boolean => /^(true|on|yes|y|1)$/i.test(value ?? '');
+const eventOf = (operation: string, resource: string): string => `${operation} ${primitiveOf(resource)}`;
+
+export class Relations {
+  readonly #model: ClusterModel;
+  /** The resource and its outermost parent, by the ID of every resource. */
+  readonly #places = new Map<string, { readonly own: ResourceModel; readonly top: ResourceModel }>();
+  readonly #links = { mandatory: new Map<string, Link[]>(), optional: new Map(), serialize: new Map() };
+
+  constructor(model: ClusterModel) {
+    this.#model = model;
+    for (const top of model.resources) {
+      for (const own of configuredTree(top)) this.#places.set(own.id, { own, top });
+    }
+    for (const { own, top } of this.#places.values()) this.#linkWithin(own, top.kind === 'clone');
+    for (const order of model.constraints.orders) {
+      const stages = this.#stagesOf(order);
+      for (const [index, then] of stages.entries()) {
+        // No two steps of a serialization overlap, while the other kinds link only neighbors.
+        for (const first of stages.slice(order.kind === 'serialize' ? 0 : Math.max(0, index - 1), index)) {
+          const isLocal = this.#areInterleaved(first, then);
+          this.#link(order.kind, first, then, {
+            isLocal,
+            isSymmetrical: order.symmetrical ?? order.kind !== 'serialize',
+          });
+        }
+      }
+    }
+  }
+
+  /** Returns the ID of the clone that contains the resource, or `null`. */
+  cloneOf(resource: string): string | null {
+    const top = this.#places.get(primitiveOf(resource))?.top;
+    return top?.kind === 'clone' ? top.id : null;
+  }
+
+  /** Returns the IDs of the primitives in a configured resource. */
+  primitivesIn(id: string): readonly string[] {
+    const own = this.#places.get(id)?.own;
+    return own ? primitivesIn(own).map((primitive) => primitive.id) : [];
+  }
+
+  /** Returns a meta attribute of the primitive, which it may inherit from its outermost parent or the defaults. */
+  meta(resource: string, name: string): string | undefined {
+    const place = this.#places.get(primitiveOf(resource));
+    return place?.own.meta[name] ?? place?.top.meta[name] ?? this.#model.resourceDefaults?.[name];
+  }
+
+  isSet(resource: string, name: string): boolean {
+    return isTrue(this.meta(resource, name));
+  }
+
+  isAnonymous(resource: string): boolean {
+    const place = this.#places.get(primitiveOf(resource));
+    if (place?.top.kind !== 'clone') return primitiveOf(resource) !== resource;
+    const canBeUnique = primitivesIn(place.top).every(({ agent }) => ['ocf', 'stonith'].includes(agent.class));
+    const unique = this.meta(resource, 'globally-unique');
+    return !(canBeUnique && (unique === undefined ? Number(place.top.meta['clone-node-max']) > 1 : isTrue(unique)));
+  }
+
+  /** Drops the number of an anonymous instance, because such instances are interchangeable. */
+  nameOf(resource: string): string {
+    return resource.includes(':') && this.isAnonymous(resource) ? primitiveOf(resource) : resource;
+  }
+
+  #activity: ReturnType<typeof resourceActivity> | undefined;
+
+  /** Returns the resources that are active on the node before the first plan. */
+  activeOn(node: string): readonly string[] {
+    this.#activity ??= resourceActivity(this.#model);
+    return this.#activity.filter(({ activeOn }) => activeOn.includes(node)).map(({ resource }) => resource);
+  }
+
+  /** True if a chain of orders of this kind leads from the first operation to the second. Groups count as mandatory. */
+  isOrdered(kind: Order['kind'], first: Operation, then: Operation): boolean {
+    const goal = eventOf(then.verb, then.resource);
+    const reached = new Map([[eventOf(first.verb, first.resource), true]]);
+    const open = [...reached];
+    for (const [event, wasLocal] of open) {
+      for (const link of this.#links[kind].get(event) ?? []) {
+        const isLocal = wasLocal && link.isLocal;
+        if (link.to === goal && (!isLocal || first.node === then.node)) return true;
+        if (reached.get(link.to) === false || reached.get(link.to) === isLocal) continue;
+        reached.set(link.to, isLocal);
+        if (kind === 'mandatory') open.push([link.to, isLocal]);
+      }
+    }
+    return false;
+  }
+
+  #linkWithin(resource: ResourceModel, isLocal: boolean): void {
+    const link = (first: string, firstDoes: OrderedOperation, then: string, thenDoes: OrderedOperation): void =>
+      this.#link(
+        'mandatory',
+        { primitives: [first], operation: firstDoes },
+        { primitives: [then], operation: thenDoes },
+        { isLocal, isSymmetrical: true },
+      );
+    if (resource.kind === 'primitive') link(resource.id, 'start', resource.id, 'promote');
+    if (resource.kind !== 'group') return;
+    for (const [index, { id }] of resource.members.entries()) {
+      const previous = resource.members[index - 1]?.id;
+      if (previous === undefined) continue;
+      link(previous, 'start', id, 'start');
+      link(previous, 'promote', id, 'promote');
+    }
+  }
+
+  #stagesOf(order: Order): readonly Stage[] {
+    const stage = (ids: readonly string[], operation: OrderedOperation = 'start'): Stage => ({
+      primitives: ids.flatMap((id) => this.primitivesIn(id)),
+      operation,
+    });
+    if (!('sets' in order)) return [stage([order.first], order.firstAction), stage([order.then], order.thenAction)];
+    return order.sets.flatMap(({ sequential, resources, action }) =>
+      sequential ? resources.map((id) => stage([id], action)) : [stage(resources, action)],
+    );
+  }
+
+  #areInterleaved(first: Stage, then: Stage): boolean {
+    const areClones = [...first.primitives, ...then.primitives].every((id) => this.cloneOf(id) !== null);
+    return areClones && then.primitives.every((id) => this.isSet(id, 'interleave'));
+  }
+
+  #link(kind: Order['kind'], first: Stage, then: Stage, how: { isLocal: boolean; isSymmetrical: boolean }): void {
+    const links: Map<string, Link[]> = this.#links[kind];
+    const add = (from: string, to: string): void => {
+      links.set(from, [...(links.get(from) ?? []), { to, isLocal: how.isLocal }]);
+    };
+    for (const one of first.primitives) {
+      for (const other of then.primitives) {
+        add(eventOf(first.operation, one), eventOf(then.operation, other));
+        if (how.isSymmetrical) add(eventOf(OPPOSITE[then.operation], other), eventOf(OPPOSITE[first.operation], one));
+      }
+    }
+  }
+}
+
+interface Operation {
+  readonly verb: string;
+  readonly resource: string;
+  readonly node: string;
+}

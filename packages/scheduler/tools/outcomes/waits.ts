@@ -1,0 +1,173 @@
+/**
+ * Finds the waits of another scheduler's plan that ours lacks. Whether a wait is needed follows from its two steps and
+ * the configuration, never from the structure of a graph.
+ */
+import { type Difference, fault, question } from './difference.ts';
+import { primitiveOf, type Relations } from './relations.ts';
+import { followersOf, type Step, type StepGraph, stepName } from './step.ts';
+
+type Test = (first: Step, then: Step, relations: Relations) => boolean;
+
+const RISING = ['start', 'promote', 'migrate_to', 'migrate_from'];
+const FALLING = ['stop', 'demote'];
+export const CHANGING = [...RISING, ...FALLING];
+
+const isNotification = ({ verb }: Step): boolean => verb.endsWith('-notify');
+const as = (verb: string, step: Step): Step => ({ ...step, verb });
+
+/** The steps come from one plan, so equal numbers mean the same instance. On one node, anonymous instances are one. */
+const isSameInstance: Test = (first, then, relations) =>
+  first.resource === then.resource ||
+  (first.node === then.node && relations.nameOf(first.resource) === relations.nameOf(then.resource));
+
+/** True if an order of the kind relates the steps. A live migration stands for a stop and a start. */
+function isOrdered(
+  kind: 'mandatory' | 'optional' | 'serialize',
+  first: Step,
+  then: Step,
+  relations: Relations,
+): boolean {
+  const begun = { migrate_to: ['start', 'stop'], migrate_from: ['start'] }[then.verb] ?? [then.verb];
+  const ended = first.verb === 'migrate_from' ? as('start', first) : first;
+  return begun.some((verb) => relations.isOrdered(kind, ended, as(verb, then)));
+}
+
+const awaitsFencing: Test = (first, then, relations) =>
+  first.verb === 'fence' &&
+  RISING.includes(then.verb) &&
+  (!['nothing', 'quorum'].includes(relations.meta(then.resource, 'requires') ?? '') ||
+    relations.activeOn(first.node).some((resource) => primitiveOf(resource) === primitiveOf(then.resource)));
+
+const awaitsUnfencing: Test = (first, then, relations) =>
+  first.verb === 'unfence' &&
+  first.node === then.node &&
+  ['probe', 'start', 'promote', 'migrate_from'].includes(then.verb) &&
+  !['nothing', 'quorum', 'fencing'].includes(relations.meta(then.resource, 'requires') ?? '');
+
+/** A probe may find an anonymous instance that makes a start needless, but it has no bearing on the stop of another. */
+const awaitsOwnProbe: Test = (first, then, relations) =>
+  first.verb === 'probe' &&
+  CHANGING.includes(then.verb) &&
+  relations.nameOf(first.resource) === relations.nameOf(then.resource) &&
+  (RISING.includes(then.verb) || first.node === then.node || !relations.isAnonymous(then.resource));
+
+const awaitsProbeOfPrerequisite: Test = (first, then, relations) =>
+  first.verb === 'probe' && RISING.includes(then.verb) && isOrdered('mandatory', as('start', first), then, relations);
+
+const awaitsOldInstance: Test = (first, then, relations) =>
+  FALLING.includes(first.verb) &&
+  (then.verb === 'promote'
+    ? primitiveOf(first.resource) === primitiveOf(then.resource)
+    : then.verb === 'start' && isSameInstance(first, then, relations));
+
+const awaitsOwnStep: Test = (first, then, relations) => {
+  if (!isSameInstance(first, then, relations)) return false;
+  if (first.verb === 'cancel') return first.node === then.node && ['promote', 'demote'].includes(then.verb);
+  if (then.verb === 'monitor') return first.node === then.node && CHANGING.includes(first.verb);
+  return CHANGING.includes(first.verb) && CHANGING.includes(then.verb);
+};
+
+const awaitsNotification: Test = (first, then, relations) => {
+  const clone = relations.cloneOf(then.resource);
+  if (first.verb === 'fence')
+    return then.verb === 'post-notify' && relations.activeOn(first.node).some((id) => relations.cloneOf(id) === clone);
+  if (clone === null || clone !== relations.cloneOf(first.resource))
+    return first.verb === 'post-notify' && isOrdered('mandatory', as(first.detail, first), then, relations);
+  if (isNotification(first)) return isNotification(then) ? first.node === then.node : CHANGING.includes(then.verb);
+  return isNotification(then) && CHANGING.includes(first.verb);
+};
+
+/** Fencing stands for the demotion and the stop of everything on its target. */
+const awaitsMandatoryOrder: Test = (first, then, relations) =>
+  first.verb === 'fence'
+    ? relations
+        .activeOn(first.node)
+        .some((resource) =>
+          FALLING.some((verb) => isOrdered('mandatory', { ...first, verb, resource }, then, relations)),
+        )
+    : isOrdered('mandatory', first, then, relations);
+
+const awaitsStopBeforeShutdown: Test = (first, then) =>
+  then.verb === 'shutdown' && first.node === then.node && FALLING.includes(first.verb);
+
+const awaitsTurn: Test = (first, then, relations) =>
+  isOrdered('serialize', first, then, relations) ||
+  (first.verb === then.verb &&
+    CHANGING.includes(first.verb) &&
+    primitiveOf(first.resource) === primitiveOf(then.resource) &&
+    relations.cloneOf(first.resource) !== null &&
+    relations.isSet(first.resource, 'ordered'));
+
+interface Need {
+  readonly name: string;
+  readonly applies: Test;
+  /** The wait is also lost if our plan has the second step without the first. */
+  readonly needsFirst?: true;
+  /** The opposite order is as good. */
+  readonly isMutual?: true;
+}
+
+/** The needed waits. The first row that applies names a wait. */
+const NEEDS: readonly Need[] = [
+  { name: 'fencing', applies: awaitsFencing },
+  { name: 'unfencing', applies: awaitsUnfencing, needsFirst: true },
+  { name: 'a probe', applies: awaitsOwnProbe, needsFirst: true },
+  { name: 'the old instance', applies: awaitsOldInstance, needsFirst: true },
+  { name: 'an earlier step of the instance', applies: awaitsOwnStep },
+  { name: 'the probe of a prerequisite', applies: awaitsProbeOfPrerequisite },
+  { name: 'a notification', applies: awaitsNotification },
+  { name: 'a mandatory order', applies: awaitsMandatoryOrder },
+  { name: 'a stop before a shutdown', applies: awaitsStopBeforeShutdown },
+  { name: 'its turn', applies: awaitsTurn, isMutual: true },
+];
+
+/** Returns the name by which the steps of two plans are matched. */
+export const keyOf = (step: Step, relations: Relations): string =>
+  stepName({ ...step, resource: relations.nameOf(step.resource) });
+
+/** Returns a fault for each needed wait that our plan has lost, and a question for each other one. */
+export function compareWaits(theirs: StepGraph, ours: StepGraph, relations: Relations): readonly Difference[] {
+  const ourWaits = waitsOf(ours, relations);
+  if (ourWaits === null) return [fault('has a cycle', 'the plan cannot finish')];
+  const followers = followersOf(theirs);
+  // Pacemaker answers contradictory orders with a cycle, in which everything waits for everything.
+  if (hasCycle(followers)) return [];
+  const keys = theirs.steps.map((step) => (step ? keyOf(step, relations) : ''));
+  return theirs.steps.flatMap((first, index) =>
+    [...(followers[index] ?? [])].flatMap((later) => {
+      const [then, firstKey = '', thenKey = ''] = [theirs.steps[later], keys[index], keys[later]];
+      if (!first || !then || !ourWaits.has(thenKey) || firstKey === thenKey) return [];
+      if (ourWaits.get(firstKey)?.has(thenKey)) return [];
+      const need = NEEDS.find(({ applies }) => applies(first, then, relations));
+      const details = `${firstKey} before ${thenKey}`;
+      if (!ourWaits.has(firstKey)) return need?.needsFirst ? [fault(`omits ${need.name}`, details)] : [];
+      if (!need) return [question(`drops another wait (${otherWait(first, then, relations)})`, details)];
+      return need.isMutual && ourWaits.get(thenKey)?.has(firstKey)
+        ? []
+        : [fault(`does not wait for ${need.name}`, details)];
+    }),
+  );
+}
+
+function otherWait(first: Step, then: Step, relations: Relations): string {
+  if (isOrdered('optional', first, then, relations)) return 'optional order';
+  const word = (step: Step): string => (isNotification(step) ? 'notify' : step.verb);
+  return `${word(first)} before ${word(then)}`;
+}
+
+const hasCycle = (followers: readonly ReadonlySet<number>[]): boolean =>
+  followers.some((each, index) => each.has(index));
+
+/** Returns the keys of the steps that wait for each key, or `null` if the graph has a cycle. */
+function waitsOf(graph: StepGraph, relations: Relations): ReadonlyMap<string, ReadonlySet<string>> | null {
+  const followers = followersOf(graph);
+  if (hasCycle(followers)) return null;
+  const keys = graph.steps.map((step) => step && keyOf(step, relations));
+  const waits = new Map<string, Set<string>>();
+  for (const [index, key] of keys.entries()) {
+    if (key === null) continue;
+    const later = [...(followers[index] ?? [])].flatMap((each) => keys[each] ?? []);
+    waits.set(key, new Set([...(waits.get(key) ?? []), ...later]));
+  }
+  return waits;
+}
