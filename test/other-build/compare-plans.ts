@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import * as scheduler from '../../packages/scheduler/src/index.ts';
-import { caseClockMs } from '../../packages/scheduler/tools/comparison-shape.ts';
+import { readCase } from '../../packages/scheduler/tools/conformance-cases.ts';
 import { externalCases } from '../../packages/scheduler/tools/external-cases.ts';
 import { ownedCopy } from '../../packages/scheduler/tools/fuzz/documents.ts';
 import { write } from '../../packages/scheduler/tools/fuzz/element.ts';
@@ -94,11 +94,6 @@ function differencesOf({ cib, nowMs }: Input, theirs: Answer, ours: Answer): rea
   if (ours.kind === 'failed') return [fault('throws', ours.message)];
   return [question(`refuses (${ours.message.replace(/^line .*?: /, '').replaceAll(/"[^"]*"/g, 'X')})`, ours.message)];
 }
-
-const readCase = (folder: string): Input => ({
-  cib: readFileSync(join(folder, 'cib.xml'), 'utf8'),
-  nowMs: caseClockMs(folder),
-});
 
 function* allInputs(): Generator<readonly [string, Input]> {
   const cases = values['no-cases'] ? null : externalCases('scheduler-conformance/cases');

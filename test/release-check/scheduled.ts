@@ -71,7 +71,7 @@ const FEATURES: readonly Check[] = [
     step('stress', 10, 'pnpm soak stress --minutes 10'),
   ]),
   check('scheduler', 'placement, ordering or recovery', [
-    step('fuzz', 2, 'pnpm fuzz scheduler'),
+    step('fuzz', 3, 'pnpm fuzz scheduler'),
     step('plans', 2, 'pnpm compare plans'),
     step('pacemaker', 15, 'pnpm compare pacemaker'),
   ]),

@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseXml, type XmlElement } from '@nyx/scheduler';
 import { describe, expect, it } from 'vitest';
-import { clockMs } from '../../scheduler/tools/comparison-shape.ts';
+import { clockMs } from '../../scheduler/tools/conformance-cases.ts';
 import { externalCases } from '../../scheduler/tools/external-cases.ts';
 import { accountFor } from '../src/account.ts';
 import { compareOperations } from './both-operations.ts';

@@ -1,25 +1,22 @@
 /**
- * Compares the scheduler's decisions with those that `crm_simulate` made for the small clusters in `recorded/`: the
- * transition summary, the actions and their order. Needs no Pacemaker.
+ * Compares the scheduler with what `crm_simulate` decided for the small clusters in `recorded/`. Needs no Pacemaker.
+ * Update the list with `-u` only if a documented rule explains each new line.
  */
-
 import { expect, it } from 'vitest';
-import { differenceOf } from '../tools/fuzz/plan-facts.ts';
-import { differenceDigest, differenceLines, RECORDED_DIFFERENCES } from '../tools/intended-differences.ts';
-import { ownDecisions, readCases } from '../tools/recorded/case-files.ts';
-import { expandOutline } from '../tools/recorded/outline.ts';
+import { describeDifference } from '../tools/outcomes/difference.ts';
+import { compareWithPacemaker, figuresOf } from '../tools/outcomes/pacemaker.ts';
+import { caseFiles, inputOf, readCases } from '../tools/recorded/case-files.ts';
 
-const cases = readCases();
-
-it('has all recorded cases', () => {
-  expect(cases.length).toBeGreaterThanOrEqual(136);
-  expect(cases.map(({ name }) => name)).toEqual(expect.arrayContaining(Object.keys(RECORDED_DIFFERENCES)));
-});
-
-it.each(cases.map((each) => [each.name, each] as const))(
-  'decides as Pacemaker does, or differs exactly as listed, in %s',
-  (name, { outline, decisions }) => {
-    const lines = differenceLines(differenceOf(decisions, ownDecisions(expandOutline(outline))));
-    expect(differenceDigest(lines), [name, ...lines].join('\n')).toBe(RECORDED_DIFFERENCES[name]?.digest);
-  },
-);
+it('ends each recorded case as Pacemaker does, with all needed waits, or differs as listed', async () => {
+  const results = new Map(
+    caseFiles().flatMap((file) =>
+      readCases(file).map((each) => [`${file}: ${each.name}`, compareWithPacemaker(inputOf(each), () => each.record)]),
+    ),
+  );
+  const listed = [...results].flatMap(([name, differences]) =>
+    differences?.length === 0 ? [] : [[name, ...(differences?.map(describeDifference) ?? ['refused'])].join('\n  ')],
+  );
+  await expect(`${[JSON.stringify(figuresOf(results)), ...listed].join('\n')}\n`).toMatchFileSnapshot(
+    'golden/recorded-differences.txt',
+  );
+}, 60_000);

@@ -1,62 +1,27 @@
-/** Runs the scheduler on the conformance cases, and counts the plans that agree with Pacemaker's. */
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+/** Prints how the outcomes of the conformance cases differ from those under Pacemaker. */
 import { parseArgs } from 'node:util';
 import { errorMessage } from '@nyx/foundation';
-import { compareCase, expectedResult } from './compare-case.ts';
-import { caseClockMs, modelInScope, planForComparison } from './comparison-shape.ts';
+import { compareCases } from './conformance-cases.ts';
 import { externalCases } from './external-cases.ts';
+import { describeDifference } from './outcomes/difference.ts';
+import { describeResults } from './outcomes/pacemaker.ts';
 
-const USAGE = `Usage: pnpm compare conformance [OPTION...]
+const USAGE = `Usage: pnpm compare conformance [--cases DIR] [NAME...]
 
-Compare the scheduler's plans with the conformance cases in NYX_TEST_CASES.
-
-  --cases DIR   Use the cases in DIR instead
-  --only NAME   Run one case
-  --out DIR     Write each plan to DIR/NAME.json
-  --json        Print only the figures, without the differences`;
+Compare the scheduler's outcomes and waits with Pacemaker's, in the conformance cases in NYX_TEST_CASES or in DIR.
+Prints the differences of each case, then their kinds and the figures. "There" is Pacemaker, and "here" is Nyx.`;
 
 function main(): void {
-  const { values } = parseArgs({
-    options: {
-      cases: { type: 'string' },
-      out: { type: 'string' },
-      only: { type: 'string' },
-      json: { type: 'boolean' },
-      help: { type: 'boolean' },
-    },
-  });
+  const options = { cases: { type: 'string' }, help: { type: 'boolean' } } as const;
+  const { values, positionals } = parseArgs({ options, allowPositionals: true });
   if (values.help) return console.log(USAGE);
   const cases = values.cases ?? externalCases('scheduler-conformance/cases');
   if (cases === null) throw new Error('Set NYX_TEST_CASES, or pass --cases DIR.');
-  const names = (values.only ? [values.only] : readdirSync(cases)).filter((name) =>
-    existsSync(join(cases, name, 'cib.xml')),
-  );
-  if (names.length === 0)
-    throw new Error(`${cases} has no ${values.only ?? '*'}/cib.xml. Check the name and the path.`);
-  if (values.out) mkdirSync(values.out, { recursive: true });
-
-  const figures = { outOfScope: 0, agree: 0, agreeWithStatus: 0 };
-  for (const name of names) {
-    const folder = join(cases, name);
-    try {
-      const model = modelInScope(readFileSync(join(folder, 'cib.xml'), 'utf8'), caseClockMs(folder));
-      if (!model) {
-        figures.outOfScope += 1;
-        continue;
-      }
-      const plan = planForComparison(model);
-      if (values.out) writeFileSync(join(values.out, `${name}.json`), JSON.stringify(plan));
-      const { agrees, hasSameStatus, lines } = compareCase(expectedResult(folder), plan);
-      if (agrees) figures.agree += 1;
-      if (agrees && hasSameStatus) figures.agreeWithStatus += 1;
-      if (!values.json && lines.length > 0) console.log([name, ...lines].join('\n  '));
-    } catch (error) {
-      console.error(`${name}:`, error);
-      process.exitCode = 1;
-    }
+  const results = compareCases(cases, positionals.length > 0 ? positionals : undefined);
+  for (const [name, differences] of results) {
+    if (differences?.length) console.log([name, ...differences.map(describeDifference)].join('\n  '));
   }
-  console.log(JSON.stringify({ cases: names.length - figures.outOfScope, ...figures }));
+  console.log(describeResults(results));
 }
 
 try {

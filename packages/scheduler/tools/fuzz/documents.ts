@@ -6,7 +6,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseXml } from '../../src/cib/parse-xml.ts';
 import type { XmlElement } from '../../src/cib/xml-tree.ts';
-import { caseClockMs } from '../comparison-shape.ts';
+import { caseClockMs } from '../conformance-cases.ts';
 import { changeDocument } from './change-document.ts';
 import { Draw } from './draw.ts';
 import { copyOf, type Element, element, walk, write } from './element.ts';

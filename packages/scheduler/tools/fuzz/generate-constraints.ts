@@ -30,7 +30,7 @@ export function makeConstraints(layout: Layout, symmetric: boolean): Element {
   if (draw.special('chain of promotions', 100)) made.push(...chainPromotions(layout));
   repeat('colocation set', 10, 2, () => makeColocationSet(layout));
   repeat('order set', 10, 2, () => makeOrderSet(layout));
-  // The recorded cases are named by their seeds, which give other clusters without this draw.
+  // Without this draw, every seed would give another cluster.
   draw.next();
   return element('constraints', {}, made);
 }

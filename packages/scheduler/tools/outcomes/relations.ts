@@ -30,6 +30,7 @@ export class Relations {
   /** The resource and its outermost parent, by the ID of every resource. */
   readonly #places = new Map<string, { readonly own: ResourceModel; readonly top: ResourceModel }>();
   readonly #links = { mandatory: new Map<string, Link[]>(), optional: new Map(), serialize: new Map() };
+  #activity: ReturnType<typeof resourceActivity> | undefined;
 
   constructor(model: ClusterModel) {
     this.#model = model;
@@ -65,20 +66,27 @@ export class Relations {
   }
 
   /** Returns a meta attribute of the primitive, which it may inherit from its outermost parent or the defaults. */
-  meta(resource: string, name: string): string | undefined {
+  #meta(resource: string, name: string): string | undefined {
     const place = this.#places.get(primitiveOf(resource));
     return place?.own.meta[name] ?? place?.top.meta[name] ?? this.#model.resourceDefaults?.[name];
   }
 
+  /** Returns what a start needs. A fence device needs only quorum, and any other resource may need unfencing. */
+  requires(resource: string): string {
+    const own = this.#places.get(primitiveOf(resource))?.own;
+    const isDevice = own?.kind === 'primitive' && own.agent.class === 'stonith';
+    return this.#meta(resource, 'requires') ?? (isDevice ? 'quorum' : 'unfencing');
+  }
+
   isSet(resource: string, name: string): boolean {
-    return isTrue(this.meta(resource, name));
+    return isTrue(this.#meta(resource, name));
   }
 
   isAnonymous(resource: string): boolean {
     const place = this.#places.get(primitiveOf(resource));
     if (place?.top.kind !== 'clone') return primitiveOf(resource) !== resource;
     const canBeUnique = primitivesIn(place.top).every(({ agent }) => ['ocf', 'stonith'].includes(agent.class));
-    const unique = this.meta(resource, 'globally-unique');
+    const unique = this.#meta(resource, 'globally-unique');
     return !(canBeUnique && (unique === undefined ? Number(place.top.meta['clone-node-max']) > 1 : isTrue(unique)));
   }
 
@@ -86,8 +94,6 @@ export class Relations {
   nameOf(resource: string): string {
     return resource.includes(':') && this.isAnonymous(resource) ? primitiveOf(resource) : resource;
   }
-
-  #activity: ReturnType<typeof resourceActivity> | undefined;
 
   /** Returns the resources that are active on the node before the first plan. */
   activeOn(node: string): readonly string[] {

@@ -17,7 +17,7 @@ const as = (verb: string, step: Step): Step => ({ ...step, verb });
 
 /** The steps come from one plan, so equal numbers mean the same instance. On one node, anonymous instances are one. */
 const isSameInstance: Test = (first, then, relations) =>
-  first.resource === then.resource ||
+  (first.resource === then.resource && (first.resource.includes(':') || relations.cloneOf(first.resource) === null)) ||
   (first.node === then.node && relations.nameOf(first.resource) === relations.nameOf(then.resource));
 
 /** True if an order of the kind relates the steps. A live migration stands for a stop and a start. */
@@ -35,14 +35,14 @@ function isOrdered(
 const awaitsFencing: Test = (first, then, relations) =>
   first.verb === 'fence' &&
   RISING.includes(then.verb) &&
-  (!['nothing', 'quorum'].includes(relations.meta(then.resource, 'requires') ?? '') ||
+  (!['nothing', 'quorum'].includes(relations.requires(then.resource)) ||
     relations.activeOn(first.node).some((resource) => primitiveOf(resource) === primitiveOf(then.resource)));
 
 const awaitsUnfencing: Test = (first, then, relations) =>
   first.verb === 'unfence' &&
   first.node === then.node &&
   ['probe', 'start', 'promote', 'migrate_from'].includes(then.verb) &&
-  !['nothing', 'quorum', 'fencing'].includes(relations.meta(then.resource, 'requires') ?? '');
+  !['nothing', 'quorum', 'fencing'].includes(relations.requires(then.resource));
 
 /** A probe may find an anonymous instance that makes a start needless, but it has no bearing on the stop of another. */
 const awaitsOwnProbe: Test = (first, then, relations) =>
