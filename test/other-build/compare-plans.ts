@@ -131,7 +131,8 @@ async function compareAll(): Promise<boolean> {
       printSection(name, differences.slice(0, 4).map(describeDifference));
   }
   const byName = new Map(found.map(({ name, differences }) => [name, differences]));
-  console.log([...describeKinds(byName, numberOf('names', 4)), JSON.stringify(counts)].join('\n'));
+  console.log(describeKinds(byName, numberOf('names', 4)).join('\n'));
+  if (values.kind === undefined) console.log(JSON.stringify(counts));
   return counts.withFault === 0 && counts.compared > 0;
 }
 

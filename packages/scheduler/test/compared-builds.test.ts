@@ -54,6 +54,7 @@ const CLUSTERS = {
     resources: device({ provides: 'unfencing' }) + primitive('a', { requires: 'unfencing' }),
   },
   chain: { nodes: ['n1'], resources: THREE, constraints: order('a', 'b') + order('b', 'c') },
+  circle: { nodes: ['n1'], resources: THREE, constraints: order('a', 'b') + order('b', 'a') },
   optional: { nodes: ['n1'], resources: THREE, constraints: order('a', 'b', 'Optional') },
   movingGroup: {
     nodes: NODES,
@@ -66,6 +67,17 @@ const CLUSTERS = {
     resources: clone('a', { promotable: 'true', notify: 'true' }),
     history: { n1: did('a', [STARTED, { operation: 'promote' }]), n2: running('a') },
     transient: { n2: { 'master-a': '10' } },
+  },
+  blockedDependent: {
+    nodes: ['n1'],
+    resources: primitive('a') + primitive('b', { 'target-role': 'Stopped' }),
+    constraints: order('b', 'a'),
+    history: { n1: did('a', [STARTED, { operation: 'stop', code: 1 }]) + running('b') },
+  },
+  leavingPrimary: {
+    nodes: ['n1'],
+    resources: clone('a', { promotable: 'true', 'target-role': 'Stopped' }),
+    history: { n1: did('a', [STARTED, { operation: 'promote' }]) },
   },
   orderedClone: { nodes: NODES, resources: clone('a', { ordered: 'true' }) },
   blocked: {
@@ -110,6 +122,7 @@ it.each<[string, keyof typeof CLUSTERS, string, string]>([
   ['the old instance', 'movingGroup', 'stop a @n1', 'start a @n2'],
   ['the old instance', 'newPrimary', 'demote a @n1', 'promote a @n2'],
   ['an earlier step of the instance', 'chain', 'start a @n1', 'monitor=10000 a @n1'],
+  ['an earlier step of the instance', 'leavingPrimary', 'demote a @n1', 'stop a @n1'],
   ['a notification', 'newPrimary', 'pre-notify=promote a @n1', 'promote a @n2'],
   ['a notification', 'newPrimary', 'promote a @n2', 'post-notify=promote a @n1'],
   ['a mandatory order', 'chain', 'start a @n1', 'start c @n1'],
@@ -123,6 +136,16 @@ it.each<[string, keyof typeof CLUSTERS, string, string]>([
   );
 });
 
+it('reports a mandatory order that the plan reverses, unless another order contradicts it', () => {
+  const reversed: Change = ({ firstPlan: { steps, edges } }) => ({
+    firstPlan: { steps, edges: edges.map(([first, then]) => [then, first]) },
+  });
+  const aboutStarts = (cluster: keyof typeof CLUSTERS) =>
+    differencesAfter(cluster, reversed).filter((line) => /start [ab] @n1 before start [ab] @n1/.test(line));
+  expect(aboutStarts('chain')).toEqual([expect.stringContaining('FAULT')]);
+  expect(aboutStarts('circle')).toEqual([expect.stringMatching(/^first plan: follows the other/)]);
+});
+
 const START_OF_B = { verb: 'start', detail: '', resource: 'b', node: 'n1' };
 
 it.each<[string, keyof typeof CLUSTERS, Change]>([
@@ -132,6 +155,12 @@ it.each<[string, keyof typeof CLUSTERS, Change]>([
   ['FAULT first plan: omits a probe', 'movingGroup', withoutStep('probe a @n2')],
   ['FAULT first plan: omits the old instance', 'movingGroup', withoutStep('stop a @n1')],
   ['FAULT first plan: begins a blocked start', 'blocked', () => ({ firstPlan: { steps: [START_OF_B], edges: [] } })],
+  [
+    'FAULT first plan: begins a blocked stop',
+    'blockedDependent',
+    () => ({ firstPlan: { steps: [{ ...START_OF_B, verb: 'stop' }], edges: [] } }),
+  ],
+  ['FAULT first plan: omits the old instance', 'newPrimary', withoutStep('demote a @n1')],
   ['FAULT first plan: has a cycle', 'chain', ({ firstPlan }) => ({ firstPlan: { ...firstPlan, edges: [[0, 0]] } })],
   ['FAULT outcome: does not settle', 'chain', () => ({ hasSettled: false })],
   ['first plan: drops another wait (optional order)', 'optional', withoutWaitsOf('start b @n1')],

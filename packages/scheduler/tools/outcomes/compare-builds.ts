@@ -5,7 +5,7 @@ import { type Difference, fault, question, without } from './difference.ts';
 import { compareFacts, outcomeOf } from './outcome.ts';
 import type { Relations } from './relations.ts';
 import type { Step } from './step.ts';
-import { CHANGING, compareWaits, keyOf } from './waits.ts';
+import { CHANGING, compareWaits, FALLING, keyOf, keysToBegin } from './waits.ts';
 
 export function compareBuilds(theirs: Planned, ours: Planned, relations: Relations): readonly Difference[] {
   const both = <T>(read: (answer: Planned) => T): [T, T] => [read(theirs), read(ours)];
@@ -23,7 +23,7 @@ export function compareBuilds(theirs: Planned, ours: Planned, relations: Relatio
     ...labeled('first plan', [
       ...firstSteps.map((each) => ({ ...each, isFault: each.kind.startsWith('fence ') })),
       ...stepsDespiteBlock(theirs, ours, relations),
-      ...compareWaits(theirs.firstPlan, ours.firstPlan, relations),
+      ...compareWaits(theirs.firstPlan, ours, relations),
     ]),
     ...labeled('agents', [
       ...compareArguments(theirs, ours, relations),
@@ -41,11 +41,28 @@ function stepsDespiteBlock(theirs: Planned, ours: Planned, relations: Relations)
   const isOf = (step: Step, { resource, currentNodes, nextNode }: PlannedInstance): boolean =>
     relations.nameOf(resource) === relations.nameOf(step.resource) &&
     (!relations.isAnonymous(resource) || [...currentNodes, nextNode].includes(step.node));
+  const toBegin = keysToBegin(ours, relations);
   return stepsOf(ours)
-    .filter((step) => CHANGING.includes(step.verb) && !allowed.has(keyOf(step, relations)))
-    .filter((step) => blocked.some((instance) => isOf(step, instance)))
-    .map((step) => fault(`begins a blocked ${step.verb}`, keyOf(step, relations)));
+    .filter((step) => CHANGING.includes(step.verb) && blocked.some((instance) => isOf(step, instance)))
+    .flatMap((step) => {
+      const key = keyOf(step, relations);
+      if (allowed.has(key) || !toBegin.has(key)) return [];
+      return followsAbsentStart(step, ours, relations)
+        ? [question(`begins a ${step.verb} that is ordered after an absent start`, key)]
+        : [fault(`begins a blocked ${step.verb}`, key)];
+    });
 }
+
+/** An order with a stop or a demotion only defines a sequence, so it needs no start that the plan does not have. */
+const followsAbsentStart = (step: Step, ours: Planned, relations: Relations): boolean =>
+  FALLING.includes(step.verb) &&
+  ours.instances.some(({ resource }) =>
+    ['start', 'promote'].some(
+      (verb) =>
+        relations.isOrdered('mandatory', { verb, resource, node: step.node }, step) &&
+        !stepsOf(ours).some((each) => each.verb === verb && each.resource === resource),
+    ),
+  );
 
 function compareArguments(theirs: Planned, ours: Planned, relations: Relations): readonly Difference[] {
   const byKey = ({ firstPlan, arguments: values }: Planned) =>

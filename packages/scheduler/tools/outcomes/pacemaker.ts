@@ -41,7 +41,7 @@ export function compareWithPacemaker(
   const { outcome, firstPlan } = recordOf(relations);
   return [
     ...compareFacts(outcome, outcomeOf(ours, relations)).map((each) => ({ ...each, kind: `outcome: ${each.kind}` })),
-    ...compareWaits(firstPlan, ours.firstPlan, relations).filter(({ isFault }) => isFault),
+    ...compareWaits(firstPlan, ours, relations).filter(({ isFault }) => isFault),
   ];
 }
 

@@ -21,6 +21,9 @@ interface Link {
 
 const OPPOSITE = { start: 'stop', stop: 'start', promote: 'demote', demote: 'promote' } as const;
 
+/** The OCF exit codes for running, failed and degraded in the promoted role. */
+const PROMOTED_CODES = [8, 9, 191];
+
 export const primitiveOf = (resource: string): string => resource.replace(/(:\d+)+$/, '');
 const isTrue = (value: string | undefined): boolean => /^(true|on|yes|y|1)$/i.test(value ?? '');
 const eventOf = (operation: string, resource: string): string => `${operation} ${primitiveOf(resource)}`;
@@ -37,7 +40,8 @@ export class Relations {
     for (const top of model.resources) {
       for (const own of configuredTree(top)) this.#places.set(own.id, { own, top });
     }
-    for (const { own, top } of this.#places.values()) this.#linkWithin(own, top.kind === 'clone');
+    for (const { own, top } of this.#places.values())
+      this.#linkWithin(own, own.kind === 'primitive' || top.kind === 'clone');
     for (const order of model.constraints.orders) {
       const stages = this.#stagesOf(order);
       for (const [index, then] of stages.entries()) {
@@ -101,18 +105,46 @@ export class Relations {
     return this.#activity.filter(({ activeOn }) => activeOn.includes(node)).map(({ resource }) => resource);
   }
 
-  /** True if a chain of orders of this kind leads from the first operation to the second. Groups count as mandatory. */
+  /** True if the node's history of the resource has any sign of the promoted role, however old. */
+  mayBePromoted(resource: string, node: string): boolean {
+    return this.#model.history
+      .filter((entry) => entry.node === node && this.nameOf(entry.resource) === this.nameOf(resource))
+      .flatMap(({ operations }) => operations)
+      .some(
+        ({ operation, exitCode }) => ['promote', 'demote'].includes(operation) || PROMOTED_CODES.includes(exitCode),
+      );
+  }
+
+  /** True if an order of this kind relates the operations. Mandatory orders and groups also form chains. */
   isOrdered(kind: Order['kind'], first: Operation, then: Operation): boolean {
+    const isChained = kind === 'mandatory';
+    return this.#leadsTo(first, then, isChained, (event) => this.#links[kind].get(event) ?? []);
+  }
+
+  /** True if mandatory orders also lead back from the second operation to the first, directly or through a restart. */
+  isContradicted(first: Operation, then: Operation): boolean {
+    return this.#leadsTo(then, first, true, (event) => [
+      ...(this.#links.mandatory.get(event) ?? []),
+      { to: event.replace(/^stop /, 'start ').replace(/^demote /, 'promote '), isLocal: false },
+    ]);
+  }
+
+  #leadsTo(
+    first: Operation,
+    then: Operation,
+    isChained: boolean,
+    linksFrom: (event: string) => readonly Link[],
+  ): boolean {
     const goal = eventOf(then.verb, then.resource);
     const reached = new Map([[eventOf(first.verb, first.resource), true]]);
     const open = [...reached];
     for (const [event, wasLocal] of open) {
-      for (const link of this.#links[kind].get(event) ?? []) {
+      for (const link of linksFrom(event)) {
         const isLocal = wasLocal && link.isLocal;
         if (link.to === goal && (!isLocal || first.node === then.node)) return true;
         if (reached.get(link.to) === false || reached.get(link.to) === isLocal) continue;
         reached.set(link.to, isLocal);
-        if (kind === 'mandatory') open.push([link.to, isLocal]);
+        if (isChained) open.push([link.to, isLocal]);
       }
     }
     return false;

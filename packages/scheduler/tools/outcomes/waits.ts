@@ -2,6 +2,7 @@
  * Finds the waits of another scheduler's plan that ours lacks. Whether a wait is needed follows from its two steps and
  * the configuration, never from the structure of a graph.
  */
+import type { Planned } from './answer.ts';
 import { type Difference, fault, question } from './difference.ts';
 import { primitiveOf, type Relations } from './relations.ts';
 import { followersOf, type Step, type StepGraph, stepName } from './step.ts';
@@ -9,7 +10,7 @@ import { followersOf, type Step, type StepGraph, stepName } from './step.ts';
 type Test = (first: Step, then: Step, relations: Relations) => boolean;
 
 const RISING = ['start', 'promote', 'migrate_to', 'migrate_from'];
-const FALLING = ['stop', 'demote'];
+export const FALLING = ['stop', 'demote'];
 export const CHANGING = [...RISING, ...FALLING];
 
 const isNotification = ({ verb }: Step): boolean => verb.endsWith('-notify');
@@ -60,10 +61,17 @@ const awaitsOldInstance: Test = (first, then, relations) =>
     ? primitiveOf(first.resource) === primitiveOf(then.resource)
     : then.verb === 'start' && isSameInstance(first, then, relations));
 
+/** Only a promoted copy needs a demotion, or prevents a promotion. An anonymous instance may stay beside a new one. */
+const isInTheWay: Test = (first, then, relations) =>
+  first.verb === 'demote' || then.verb === 'promote'
+    ? relations.mayBePromoted(first.resource, first.node)
+    : first.node === then.node || !relations.isAnonymous(first.resource);
+
 const awaitsOwnStep: Test = (first, then, relations) => {
   if (!isSameInstance(first, then, relations)) return false;
   if (first.verb === 'cancel') return first.node === then.node && ['promote', 'demote'].includes(then.verb);
   if (then.verb === 'monitor') return first.node === then.node && CHANGING.includes(first.verb);
+  if (FALLING.includes(first.verb) && FALLING.includes(then.verb)) return first.node === then.node;
   return CHANGING.includes(first.verb) && CHANGING.includes(then.verb);
 };
 
@@ -101,8 +109,8 @@ const awaitsTurn: Test = (first, then, relations) =>
 interface Need {
   readonly name: string;
   readonly applies: Test;
-  /** The wait is also lost if our plan has the second step without the first. */
-  readonly needsFirst?: true;
+  /** True if the wait is also lost when our plan has the second step without the first. */
+  readonly needsFirst?: Test;
   /** The opposite order is as good. */
   readonly isMutual?: true;
 }
@@ -110,9 +118,9 @@ interface Need {
 /** The needed waits. The first row that applies names a wait. */
 const NEEDS: readonly Need[] = [
   { name: 'fencing', applies: awaitsFencing },
-  { name: 'unfencing', applies: awaitsUnfencing, needsFirst: true },
-  { name: 'a probe', applies: awaitsOwnProbe, needsFirst: true },
-  { name: 'the old instance', applies: awaitsOldInstance, needsFirst: true },
+  { name: 'unfencing', applies: awaitsUnfencing, needsFirst: () => true },
+  { name: 'a probe', applies: awaitsOwnProbe, needsFirst: () => true },
+  { name: 'the old instance', applies: awaitsOldInstance, needsFirst: isInTheWay },
   { name: 'an earlier step of the instance', applies: awaitsOwnStep },
   { name: 'the probe of a prerequisite', applies: awaitsProbeOfPrerequisite },
   { name: 'a notification', applies: awaitsNotification },
@@ -125,26 +133,39 @@ const NEEDS: readonly Need[] = [
 export const keyOf = (step: Step, relations: Relations): string =>
   stepName({ ...step, resource: relations.nameOf(step.resource) });
 
+/** Returns the keys of the steps that the first plan begins. An operation that is already running can wait for nothing. */
+export const keysToBegin = ({ firstPlan, arguments: values }: Planned, relations: Relations): ReadonlySet<string> =>
+  new Set(firstPlan.steps.flatMap((step, index) => (step && !values[index]?.inFlight ? [keyOf(step, relations)] : [])));
+
 /** Returns a fault for each needed wait that our plan has lost, and a question for each other one. */
-export function compareWaits(theirs: StepGraph, ours: StepGraph, relations: Relations): readonly Difference[] {
-  const ourWaits = waitsOf(ours, relations);
+export function compareWaits(theirs: StepGraph, ours: Planned, relations: Relations): readonly Difference[] {
+  const ourWaits = waitsOf(ours.firstPlan, relations);
   if (ourWaits === null) return [fault('has a cycle', 'the plan cannot finish')];
   const followers = followersOf(theirs);
   // Pacemaker answers contradictory orders with a cycle, in which everything waits for everything.
   if (hasCycle(followers)) return [];
   const keys = theirs.steps.map((step) => (step ? keyOf(step, relations) : ''));
+  const toBegin = keysToBegin(ours, relations);
+  const endsMigration = (step: Step): boolean =>
+    step.verb === 'stop' && ourWaits.has(keyOf(as('migrate_to', step), relations));
   return theirs.steps.flatMap((first, index) =>
     [...(followers[index] ?? [])].flatMap((later) => {
       const [then, firstKey = '', thenKey = ''] = [theirs.steps[later], keys[index], keys[later]];
-      if (!first || !then || !ourWaits.has(thenKey) || firstKey === thenKey) return [];
+      if (!first || !then || !toBegin.has(thenKey) || firstKey === thenKey) return [];
       if (ourWaits.get(firstKey)?.has(thenKey)) return [];
       const need = NEEDS.find(({ applies }) => applies(first, then, relations));
       const details = `${firstKey} before ${thenKey}`;
-      if (!ourWaits.has(firstKey)) return need?.needsFirst ? [fault(`omits ${need.name}`, details)] : [];
+      if (!ourWaits.has(firstKey))
+        return need?.needsFirst?.(first, then, relations) ? [fault(`omits ${need.name}`, details)] : [];
       if (!need) return [question(`drops another wait (${otherWait(first, then, relations)})`, details)];
-      return need.isMutual && ourWaits.get(thenKey)?.has(firstKey)
-        ? []
-        : [fault(`does not wait for ${need.name}`, details)];
+      // Both resources have left their nodes by then.
+      if (endsMigration(first) && endsMigration(then))
+        return [question('drops another wait (after migrations)', details)];
+      const isReversed = ourWaits.get(thenKey)?.has(firstKey);
+      if (isReversed && need.isMutual) return [];
+      if (isReversed && need.applies === awaitsMandatoryOrder && relations.isContradicted(first, then))
+        return [question('follows the other of two contradictory orders', details)];
+      return [fault(`does not wait for ${need.name}`, details)];
     }),
   );
 }
