@@ -58,7 +58,7 @@ export async function compareFailures(
   const { cib, nodes, imported, nodeNameOf } = clusters;
   const online = nodes.filter(({ presence }) => presence === 'member').map(({ name }) => name);
   // A CIB without a status section comes from a stopped cluster. Assume that all nodes join.
-  const joined = online.length > 0 ? [] : nodes.filter(({ kind }) => kind === 'member').map(({ name }) => name);
+  const joined = online.length > 0 ? [] : nodes.map(({ name }) => name);
   const names = [...online, ...joined];
   const pairs = names.flatMap((one, index) => names.slice(index + 1).map((other) => [one, other]));
   const failures = [...names.map((name) => [name]), ...(names.length > 2 ? pairs : [])];

@@ -65,7 +65,7 @@ export function convertCluster(
   const model = withPresentSettings(given, isFixedByImport);
   const decisions = new Decisions();
   const secrets = new Map<string, string>();
-  const members = model.nodes.filter(({ kind }) => kind !== 'ping');
+  const members = model.nodes;
   const corosync = withNodeAddresses(withoutLoopbackLinks(conf, decisions), members, addresses, decisions);
   const conversion = { ...namesIn(model, members, decisions), model, decisions, parameter: secretsInto(secrets) };
   const nodes = members.map((node, index) => convertNode(node, index, conversion.nodeNameOf, corosync));
@@ -170,11 +170,10 @@ function withoutConstraints(
       ...PACEMAKER_DEFAULTS,
       ...convertMeta(model.resourceDefaults ?? {}),
       ...convertWhen(conversion, 'rsc_defaults', model.conditionalDefaults),
-      ...(options.stopAllResources ? { targetRole: 'Stopped' } : {}),
       operationTimeoutMs: generalTimeoutMs(model),
       fencingGracePeriodMs,
       startFailureIsFatal: options.startFailureIsFatal,
-      withoutQuorum: options.noQuorumPolicy === 'fence' ? 'stop' : options.noQuorumPolicy,
+      withoutQuorum: options.noQuorumPolicy,
     },
     alerts: [],
     clients: [],

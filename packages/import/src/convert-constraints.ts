@@ -1,4 +1,4 @@
-/** Converts Pacemaker constraints to Nyx constraints. Resource sets are expanded into pairs. */
+/** Converts Pacemaker constraints to Nyx constraints. */
 
 import type {
   ConfiguredColocation,
@@ -13,7 +13,6 @@ import { nodeName, resourceId } from '@nyx/foundation';
 import {
   type ClusterModel,
   type ColocationConstraint,
-  type ColocationSetConstraint,
   type Condition,
   type ConstraintRole,
   conditionText,
@@ -21,7 +20,6 @@ import {
   type LocationConstraint,
   type OrderConstraint,
   type OrderSetConstraint,
-  type ResourceSet,
   readCondition,
 } from '@nyx/scheduler';
 import { blocking, changed, type Decisions, type Judgement } from './findings.ts';
@@ -156,81 +154,37 @@ function simplified(condition: Condition, nodeNameOf: (name: string) => string |
   return isName ? { ...condition, value: nodeNameOf(condition.value) ?? condition.value } : condition;
 }
 
-interface Pair {
-  readonly dependent: string;
-  readonly dependentRole?: ConstraintRole | undefined;
-  readonly primary: string;
-  readonly primaryRole?: ConstraintRole | undefined;
-  readonly score: number;
-}
-
 function convertColocation(
   conversion: ConstraintConversion,
-  constraint: ColocationConstraint | ColocationSetConstraint,
+  constraint: ColocationConstraint,
 ): readonly ConfiguredColocation[] {
-  const { id, nodeAttribute = '#uname', influence = null } = constraint;
-  const pairs = 'sets' in constraint ? pairsOfSets(constraint) : [constraint];
-  return pairs.flatMap((pair): readonly ConfiguredColocation[] => {
-    const [dependent, primary] = [conversion.subject(pair.dependent), conversion.subject(pair.primary)];
-    if (!dependent || !primary) return decide(conversion, id, GONE);
-    if (pair.score === 0)
-      return decide(conversion, id, changed('the colocation is omitted because a score of 0 has no effect'));
-    if (conversion.isWithin(dependent.name, primary.name)) return decide(conversion, id, WITHIN);
-    const dependentRole = boundRole(pair.dependentRole, dependent.hasRoles);
-    const primaryRole = boundRole(pair.primaryRole, primary.hasRoles);
-    if (dependentRole === undefined || primaryRole === undefined)
-      return decide(
-        conversion,
-        id,
-        changed('the constraint is omitted because it applies to a role that the resource never has'),
-      );
-    return [
-      {
-        kind: 'colocation',
-        id,
-        dependent: resourceId(dependent.name),
-        dependentRole,
-        primary: resourceId(primary.name),
-        primaryRole,
-        score: pair.score,
-        by: nodeAttribute === '#uname' ? null : nodeAttribute,
-        influence,
-      },
-    ];
-  });
-}
-
-/** In a sequential set, each member is colocated with the previous one. Each set is colocated with the next set. */
-function pairsOfSets({ sets, score }: ColocationSetConstraint): readonly Pair[] {
-  return sets.flatMap((set, index) => {
-    const next = sets[index + 1];
-    return [...pairsWithin(set, set.score ?? score), ...(next ? pairsBetween(set, next, score) : [])];
-  });
-}
-
-function pairsWithin({ resources, sequential, ordering, role }: ResourceSet, score: number): readonly Pair[] {
-  if (!sequential) return [];
-  const pair = (dependent: string, primary: string): Pair => ({
-    dependent,
-    dependentRole: role,
-    primary,
-    primaryRole: role,
-    score,
-  });
-  return resources.flatMap((resource, index) => {
-    if (score < 0) return resources.slice(0, index).map((prior) => pair(resource, prior));
-    const previous = resources[index - 1];
-    if (previous === undefined) return [];
-    return [ordering === 'listed' ? pair(previous, resource) : pair(resource, previous)];
-  });
-}
-
-function pairsBetween(dependents: ResourceSet, primaries: ResourceSet, score: number): readonly Pair[] {
-  const from = dependents.sequential ? dependents.resources.slice(0, 1) : dependents.resources;
-  const to = primaries.sequential ? primaries.resources.slice(-1) : primaries.resources;
-  return from.flatMap((dependent) =>
-    to.map((primary) => ({ dependent, dependentRole: dependents.role, primary, primaryRole: primaries.role, score })),
-  );
+  const { id, score, nodeAttribute = '#uname', influence = null } = constraint;
+  const [dependent, primary] = [conversion.subject(constraint.dependent), conversion.subject(constraint.primary)];
+  if (!dependent || !primary) return decide(conversion, id, GONE);
+  if (score === 0)
+    return decide(conversion, id, changed('the colocation is omitted because a score of 0 has no effect'));
+  if (conversion.isWithin(dependent.name, primary.name)) return decide(conversion, id, WITHIN);
+  const dependentRole = boundRole(constraint.dependentRole, dependent.hasRoles);
+  const primaryRole = boundRole(constraint.primaryRole, primary.hasRoles);
+  if (dependentRole === undefined || primaryRole === undefined)
+    return decide(
+      conversion,
+      id,
+      changed('the constraint is omitted because it applies to a role that the resource never has'),
+    );
+  return [
+    {
+      kind: 'colocation',
+      id,
+      dependent: resourceId(dependent.name),
+      dependentRole,
+      primary: resourceId(primary.name),
+      primaryRole,
+      score,
+      by: nodeAttribute === '#uname' ? null : nodeAttribute,
+      influence,
+    },
+  ];
 }
 
 function convertOrder(
@@ -239,24 +193,22 @@ function convertOrder(
 ): readonly ConfiguredOrder[] {
   const { id, kind: strictness } = constraint;
   const symmetrical = strictness !== 'serialize' && (constraint.symmetrical ?? true);
-  const chains = 'sets' in constraint ? chainsOfSets(constraint) : [chainOf(constraint)];
-  return chains.flatMap((chain): readonly ConfiguredOrder[] => {
-    const stages = chain.flatMap((stage): readonly OrderedStage[] => {
-      const steps = stage.steps.flatMap(({ action, resource }) => {
-        const subject = conversion.subject(resource);
-        const isPossible = subject?.hasRoles === true || action === 'start' || action === 'stop';
-        return subject && isPossible ? [{ action, resource: resourceId(subject.name) }] : [];
-      });
-      return steps.length === 0 ? [] : [{ ...stage, steps }];
+  const chain = 'sets' in constraint ? chainOfSets(constraint) : chainOf(constraint);
+  const stages = chain.flatMap((stage): readonly OrderedStage[] => {
+    const steps = stage.steps.flatMap(({ action, resource }) => {
+      const subject = conversion.subject(resource);
+      const isPossible = subject?.hasRoles === true || action === 'start' || action === 'stop';
+      return subject && isPossible ? [{ action, resource: resourceId(subject.name) }] : [];
     });
-    if (stages.length < 2) return decide(conversion, id, GONE);
-    const isNested = stages.some((stage, index) =>
-      (stages[index - 1]?.steps ?? []).some((earlier) =>
-        stage.steps.some((later) => conversion.isWithin(earlier.resource, later.resource)),
-      ),
-    );
-    return isNested ? decide(conversion, id, WITHIN) : [{ kind: 'order', id, stages, strictness, symmetrical }];
+    return steps.length === 0 ? [] : [{ ...stage, steps }];
   });
+  if (stages.length < 2) return decide(conversion, id, GONE);
+  const isNested = stages.some((stage, index) =>
+    (stages[index - 1]?.steps ?? []).some((earlier) =>
+      stage.steps.some((later) => conversion.isWithin(earlier.resource, later.resource)),
+    ),
+  );
+  return isNested ? decide(conversion, id, WITHIN) : [{ kind: 'order', id, stages, strictness, symmetrical }];
 }
 
 type Chain = readonly {
@@ -269,24 +221,11 @@ const chainOf = ({ first, firstAction, then, thenAction, requireAll = true }: Or
   { steps: [{ action: thenAction, resource: then }], isOneEnough: false },
 ];
 
-function chainsOfSets({ sets, kind }: OrderSetConstraint): readonly Chain[] {
-  const single = ({ resources, action = 'start' }: ResourceSet): Chain =>
-    resources.map((resource) => ({ steps: [{ action, resource }], isOneEnough: false }));
-  const whole = ({ resources, action = 'start', requireAll }: ResourceSet): Chain[number] => ({
+const chainOfSets = ({ sets }: OrderSetConstraint): Chain =>
+  sets.map(({ resources, action = 'start', requireAll }) => ({
     steps: resources.map((resource) => ({ action, resource })),
     isOneEnough: !requireAll,
-  });
-  const within = sets.filter((set) => (set.sequential || kind === 'serialize') && set.resources.length > 1).map(single);
-  const between = sets.slice(1).map((set, index): Chain => {
-    const before = sets[index] ?? set;
-    const [first, then] = [whole(before), whole(set)];
-    return [
-      before.orderedMembers === 'outermost' && before.requireAll ? { ...first, steps: first.steps.slice(-1) } : first,
-      set.orderedMembers === 'outermost' && before.requireAll ? { ...then, steps: then.steps.slice(0, 1) } : then,
-    ];
-  });
-  return [...within, ...between];
-}
+  }));
 
 /**
  * Merges duplicate constraints, which Nyx's validation would reject. The scores of duplicate location constraints are

@@ -81,7 +81,7 @@ function settingsOf(
   const onFail = operation.onFail ?? defaultOnFail(model, agent, operation.name, operation.intervalMs) ?? null;
   return {
     timeoutMs: timeoutOf(operation),
-    onFail: onFail === 'restart-container' ? 'restart' : onFail,
+    onFail,
     ...optionsOf(decisions, operation),
   };
 }

@@ -6,7 +6,7 @@
 import { managesSomething, readConfiguration } from '@nyx/config';
 import type { StatusView } from '@nyx/contract';
 import { assumedModel } from '@nyx/crm/planning';
-import { type ClusterModel, readCib, type SummaryEntry, schedule } from '@nyx/scheduler';
+import { type ClusterModel, readCib, type SummaryEntry, schedule, stopsAllResources } from '@nyx/scheduler';
 import { convertCluster } from './convert-cluster.ts';
 import { readCorosyncConf } from './corosync-conf.ts';
 import { bothModels, type ImportedCluster } from './import-cluster.ts';
@@ -27,7 +27,8 @@ export interface HandOverInput {
 export function handOverObstacles({ to, cib, document, status, nowMs }: HandOverInput): readonly string[] {
   const read = readConfiguration(document, 'the current configuration');
   if (!read.ok) return read.errors.map(({ message }) => message);
-  const written = readCib(cib, { nowMs, timeZone: read.configuration.timeZone });
+  const reading = { nowMs, timeZone: read.configuration.timeZone, approximatesSettings: true };
+  const written = readCib(cib, reading);
   if (!managesSomething(read.configuration)) return ['The Nyx configuration leaves all resources unmanaged'];
   const converted = convertCluster(written, readCorosyncConf(''));
   const [before, after] = bothModels(written, converted, assumedModel(read.configuration, nowMs));
@@ -36,7 +37,7 @@ export function handOverObstacles({ to, cib, document, status, nowMs }: HandOver
     ...placeDifferences(before, converted.nameOf, status),
   ];
   if (differences.length > 0) return differences;
-  const model = to === 'Nyx' ? asFound(after) : { ...written, options: { ...written.options, maintenanceMode: false } };
+  const model = to === 'Nyx' ? asFound(after) : asResumed(written, stopsAllResources(cib, reading));
   // A start or a promotion interrupts no service. Both are due if a host has rebooted during an interrupted handover.
   return schedule(model).summary.flatMap((entry) =>
     entry.verb === 'Start' || entry.verb === 'Promote' ? [] : [`${to} would ${describeAction(entry)}`],
@@ -60,8 +61,8 @@ export const isInMaintenance = (cib: string, nowMs: number): boolean =>
 
 /** Returns the nodes on which Pacemaker has not joined its cluster. */
 export const missingPacemakerNodes = (cib: string): readonly string[] =>
-  readCib(cib, { nowMs: 0, omitsUnsupported: true }).nodes.flatMap(({ kind, name, presence }) =>
-    kind === 'member' && presence !== 'member' ? name : [],
+  readCib(cib, { nowMs: 0, omitsUnsupported: true }).nodes.flatMap(({ name, presence }) =>
+    presence !== 'member' ? name : [],
   );
 
 function nodeDifferences(
@@ -69,10 +70,9 @@ function nodeDifferences(
   nameOf: (name: string) => string,
   status: HandOverInput['status'],
 ): readonly string[] {
-  const members = nodes.filter(({ kind }) => kind === 'member');
-  const names = new Set(members.map(({ name }) => nameOf(name)));
+  const names = new Set(nodes.map(({ name }) => nameOf(name)));
   return [
-    ...members.flatMap(({ name, presence, standby }) => {
+    ...nodes.flatMap(({ name, presence, standby }) => {
       const seen = status.nodes.find((node) => node.name === nameOf(name));
       if (!seen) return [`${name} is a Pacemaker node but not a Nyx node`];
       if (presence !== 'member') return [`Pacemaker is not running on ${name}`];
@@ -133,6 +133,13 @@ function asFound(model: ClusterModel): ClusterModel {
   }));
   return { ...model, history, failCounts: [] };
 }
+
+/** Returns Pacemaker's cluster after its maintenance mode. `stop-all-resources` acts like a standby of every node. */
+const asResumed = (model: ClusterModel, stopsAll: boolean): ClusterModel => ({
+  ...model,
+  options: { ...model.options, maintenanceMode: false },
+  nodes: stopsAll ? model.nodes.map((node) => ({ ...node, standby: true })) : model.nodes,
+});
 
 function describeAction({ verb, resource, node, fromNode, toNode, reason }: SummaryEntry): string {
   const from = fromNode ?? node;

@@ -124,3 +124,28 @@ describe('a handover', () => {
     expect(handOverObstacles({ ...SAME, ...otherwise })).toEqual([obstacle]);
   });
 });
+
+describe('a setting that the import replaces', () => {
+  const withOption = (name: string, value: string): string =>
+    cibWith().replace('</cluster_property_set>', `<nvpair id="p-3" name="${name}" value="${value}"/>$&`);
+
+  it.each([
+    ['no-quorum-policy=fence', withOption('no-quorum-policy', 'fence')],
+    ['enable-startup-probes=false', withOption('enable-startup-probes', 'false')],
+    ['remove-after-stop=true', withOption('remove-after-stop', 'true')],
+    ['a ping node', cibWith().replace('</nodes>', '<node id="3" uname="router" type="ping"/>$&')],
+  ])('is no obstacle in either direction: %s', (_, cib) => {
+    for (const to of ['Nyx', 'Pacemaker'] as const) expect(handOverObstacles({ ...SAME, to, cib })).toEqual([]);
+  });
+
+  it('is an obstacle if Pacemaker would stop all resources, even those with their own target-role', () => {
+    const started = '<meta_attributes id="m"><nvpair id="m-1" name="target-role" value="Started"/></meta_attributes>';
+    const cib = withOption('stop-all-resources', 'true').replace(
+      '/></resources>',
+      `>${started}</primitive></resources>`,
+    );
+    expect(handOverObstacles({ ...SAME, to: 'Pacemaker', cib })).toEqual([
+      expect.stringContaining('Pacemaker would stop web on alpha'),
+    ]);
+  });
+});

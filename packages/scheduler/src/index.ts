@@ -1,7 +1,7 @@
 /** The public API of the scheduler, a pure function that computes a plan and its explanations from a cluster model. */
 
 export { parseXml } from './cib/parse-xml.ts';
-export { type ReadCibOptions, readCib } from './cib/read-cib.ts';
+export { type ReadCibOptions, readCib, stopsAllResources } from './cib/read-cib.ts';
 export { readDate } from './cib/read-rules.ts';
 export type { XmlElement } from './cib/xml-tree.ts';
 export { assume } from './explain/assumption.ts';
@@ -19,7 +19,7 @@ export type { ResultMeaning } from './history/result.ts';
 export type { ClusterModel, FenceDeviceModel, FencingLevel, OverrideModel } from './model/cluster-model.ts';
 export type * from './model/constraint.ts';
 export type * from './model/history.ts';
-export type { NodeKind, NodeModel, NodePresence } from './model/node.ts';
+export type { NodeModel, NodePresence } from './model/node.ts';
 export type { OnFail } from './model/on-fail.ts';
 export type { ClusterOptions, NodeHealthStrategy, NoQuorumPolicy, PlacementStrategy } from './model/options.ts';
 export type * from './model/resource.ts';

@@ -10,12 +10,12 @@ import type { ClusterModel } from './model/cluster-model.ts';
 import { GENERATED } from './model/generated-constraints.ts';
 import { addScores, INFINITY } from './model/score.ts';
 import { run } from './run.ts';
-import { type Cluster, type PlacementRules, primitivesOf, type Resource, ROLE } from './state/cluster.ts';
+import { type Cluster, primitivesOf, type Resource, ROLE } from './state/cluster.ts';
 import { currentRoleOf, locationOf, nextRoleOf } from './state/place.ts';
 
 /** Like {@link run}. Every resource that `run` would keep running or promoted also is in the result, on some node. */
-export function runPromotingTogether(model: ClusterModel, placementRules?: PlacementRules): Cluster {
-  let cluster = run(model, placementRules);
+export function runPromotingTogether(model: ClusterModel): Cluster {
+  let cluster = run(model);
   for (const clones of model.promotedTogether ?? []) cluster = bestCommonNode(cluster, clones) ?? cluster;
   return cluster;
 }
@@ -28,7 +28,7 @@ function bestCommonNode(cluster: Cluster, clones: readonly string[]): Cluster | 
   const trials = nodes
     .filter((node) => hasAll(instancesOn(cluster, clones, node).filter(canBePromoted)))
     .flatMap((node) => {
-      const trial = run(promotingOnlyOn(cluster.model, clones, node), cluster.placementRules);
+      const trial = run(promotingOnlyOn(cluster.model, clones, node));
       const promoted = instancesOn(trial, clones, node).filter(willBePromoted);
       if (!hasAll(promoted) || !servesMore(trial, cluster)) return [];
       const score = promoted.reduce((sum, { sortScore }) => sum + sortScore, 0);

@@ -1,37 +1,27 @@
 /** The scheduler's entry point: runs the phases on a model and converts the working state to the public plan. */
 
 import { NyxError } from '@nyx/foundation';
+import { situationOf } from './adapter/situation.ts';
 import { promotionOf } from './assign/promotable.ts';
-import { emitGraph } from './graph/emit.ts';
 import { checkModel } from './model/check.ts';
 import type { ClusterModel } from './model/cluster-model.ts';
 import { primitivesIn } from './model/resource-tree.ts';
 import type { Candidate, NodeVerdict, Promotion, ResourceAssignment, Schedule } from './plan/schedule.ts';
 import { runPromotingTogether } from './promote-together.ts';
-import { summarize } from './report/summary.ts';
 import { nextChange } from './rules/next-change.ts';
+import { sequence } from './sequence/sequence.ts';
 import { isAvailable } from './state/availability.ts';
-import {
-  assignedRole,
-  type Cluster,
-  type PlacementRules,
-  primitivesOf,
-  type Resource,
-  topOf,
-} from './state/cluster.ts';
+import { assignedRole, type Cluster, primitivesOf, type Resource, topOf } from './state/cluster.ts';
 import { contributionsOf } from './state/node-scores.ts';
 
 /**
  * Computes the plan for `model`. Deterministic: equal models give byte-identical plans.
  *
- * Throws `NYX_SCHEDULER_INVALID_MODEL` if the model is inconsistent or exceeds a size limit, and
- * `NYX_SCHEDULER_UNSETTLED` if orderings keep undoing each other.
- *
- * Pass `placementRules` only to compare plans with another version of Pacemaker. By default Nyx's own rules apply.
+ * Throws `NYX_SCHEDULER_INVALID_MODEL` if the model is inconsistent or exceeds a size limit.
  */
-export function schedule(model: ClusterModel, placementRules?: PlacementRules): Schedule {
+export function schedule(model: ClusterModel): Schedule {
   checkModel(model);
-  return withinStack(() => describe(runPromotingTogether(model, placementRules)));
+  return withinStack(() => describe(runPromotingTogether(model)));
 }
 
 /**
@@ -50,8 +40,7 @@ function withinStack(plan: () => Schedule): Schedule {
 
 function describe(cluster: Cluster): Schedule {
   const assigned = cluster.resources.flatMap(primitivesOf).map(describeAssignment);
-  const graph = emitGraph(cluster);
-  const summary = summarize(cluster);
+  const { graph, summary } = sequence(situationOf(cluster));
   return {
     assignment: { resources: assigned },
     graph,

@@ -48,7 +48,6 @@ it.skipIf(!hasCases)(
 
 /** Returns the resource and node pairs for which an unplaced resource has no explanation. */
 function unexplainedNodes(name: string, model: ClusterModel): readonly string[] {
-  if (model.options.stopAllResources) return [];
   const plan = schedule(model);
   return plan.assignment.resources.flatMap((member) => {
     const lookup = new PlanIndex(model, plan);

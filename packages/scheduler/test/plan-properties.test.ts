@@ -20,6 +20,7 @@ import {
   recoveredTooEarly,
   startsDuringInFlight,
   stickyAndSettled,
+  unsafeOmissions,
 } from './plan-properties.ts';
 import { hasCases, publishedCases } from './published-cases.ts';
 
@@ -68,6 +69,7 @@ const PROPERTIES: readonly [string, (model: ClusterModel) => readonly string[]][
         .flatMap((plan) => [...multipleActiveViolations(plan), ...startsDuringInFlight(plan)]),
   ],
   ['no resource is recovered before its node is fenced', (model) => recoveredTooEarly(model, schedule(model))],
+  ['no cycle is broken at a wait that safety needs', (model) => unsafeOmissions(schedule(model))],
   ['a resource with infinite stickiness moves only when forced to', moves],
 ];
 

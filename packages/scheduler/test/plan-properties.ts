@@ -114,6 +114,19 @@ export function startsDuringInFlight(plan: Schedule): readonly string[] {
     );
 }
 
+/** Checks that no cycle is broken at a wait for fencing, or at one that keeps a resource from running twice. */
+export function unsafeOmissions({ graph }: Schedule): readonly string[] {
+  const actions = new Map(graph.actions.map((action) => [action.id, action]));
+  return graph.leftOut
+    .filter((edge) => {
+      const [first, then] = [actions.get(edge.first), actions.get(edge.then)];
+      if (!first || !then || !BRINGS_UP.has(then.kind)) return false;
+      const isOwn = first.resource === then.resource && ['monitor', 'demote', 'stop'].includes(first.operation);
+      return isOwn || first.kind === 'fence';
+    })
+    .map(({ first, then }) => `${then} does not wait for ${first}`);
+}
+
 /**
  * Returns models of an interrupted transition: the first actions of the plan are in flight when an operator puts one of
  * their nodes in standby and disables probes on it. There is one model for each such node.
@@ -301,11 +314,10 @@ export function constraintsContradict(model: ClusterModel): boolean {
   const orderLinks = orders.flatMap((order): (readonly [string, string])[] =>
     'first' in order ? [[top(order.first), top(order.then)]] : pairsInOrder(members(order.sets).map(top)),
   );
-  const pairs = colocations.flatMap((constraint) =>
-    'dependent' in constraint
-      ? [{ ends: [top(constraint.dependent), top(constraint.primary)] as const, score: constraint.score }]
-      : pairsInOrder(members(constraint.sets).map(top)).map((ends) => ({ ends, score: constraint.score })),
-  );
+  const pairs = colocations.map(({ dependent, primary, score }) => ({
+    ends: [top(dependent), top(primary)] as const,
+    score,
+  }));
   const apart = pairs.filter(({ score }) => score < 0);
   const together = pairs.flatMap(({ ends: [left, right] }): (readonly [string, string])[] => [
     [left, right],

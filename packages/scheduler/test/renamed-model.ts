@@ -32,9 +32,7 @@ export function withOtherConstraintIds(model: ClusterModel): ClusterModel {
       id: marked(each.id),
       ...(each.rules ? { rules: each.rules.map((rule) => ({ ...rule, id: marked(rule.id) })) } : {}),
     })),
-    colocations: colocations.map((each) =>
-      'sets' in each ? { ...each, id: marked(each.id), sets: sets(each.sets) } : { ...each, id: marked(each.id) },
-    ),
+    colocations: colocations.map((each) => ({ ...each, id: marked(each.id) })),
     orders: orders.map((each) =>
       'sets' in each ? { ...each, id: marked(each.id), sets: sets(each.sets) } : { ...each, id: marked(each.id) },
     ),
@@ -57,11 +55,10 @@ export function withOtherNames(model: ClusterModel): ClusterModel {
       : {}),
     resources: model.resources.map(renamedResource),
     constraints: renamedConstraints(model.constraints),
-    history: model.history.map(({ container, ...entry }) => ({
+    history: model.history.map((entry) => ({
       ...entry,
       node: marked(entry.node),
       resource: marked(entry.resource),
-      ...(container === undefined ? {} : { container: marked(container) }),
       operations: entry.operations.map(({ migrateSource, migrateTarget, ...record }) => ({
         ...record,
         ...(migrateSource === undefined ? {} : { migrateSource: marked(migrateSource) }),
@@ -94,16 +91,10 @@ const renamedNode = (node: NodeModel): NodeModel => ({
   transientAttributes: renamedAttributes(node.transientAttributes),
 });
 
-const NAMES_IN_META = new Set(['container']);
-const renamedMeta = (meta: Readonly<Record<string, string>>): Readonly<Record<string, string>> =>
-  Object.fromEntries(
-    Object.entries(meta).map(([name, value]) => [name, NAMES_IN_META.has(name) ? marked(value) : value]),
-  );
-
 const renamedPrimitive = (primitive: PrimitiveModel): PrimitiveModel => ({
   ...primitive,
   id: marked(primitive.id),
-  meta: renamedMeta(primitive.meta),
+
   ...(primitive.conditionalParameters
     ? {
         conditionalParameters: primitive.conditionalParameters.map((block) => ({
@@ -117,7 +108,7 @@ const renamedPrimitive = (primitive: PrimitiveModel): PrimitiveModel => ({
 const renamedGroup = (group: GroupModel): GroupModel => ({
   ...group,
   id: marked(group.id),
-  meta: renamedMeta(group.meta),
+
   members: group.members.map(renamedPrimitive),
 });
 
@@ -130,7 +121,7 @@ function renamedResource(resource: ResourceModel): ResourceModel {
     case 'clone': {
       const { child } = resource;
       const renamed = child.kind === 'primitive' ? renamedPrimitive(child) : renamedGroup(child);
-      return { ...resource, id: marked(resource.id), meta: renamedMeta(resource.meta), child: renamed };
+      return { ...resource, id: marked(resource.id), child: renamed };
     }
   }
 }
@@ -153,11 +144,11 @@ function renamedConstraints({ locations, colocations, orders }: ConstraintsModel
       ...(node === undefined ? {} : { node: marked(node) }),
       ...(rules ? { rules: rules.map((rule) => ({ ...rule, condition: renamedCondition(rule.condition) })) } : {}),
     })),
-    colocations: colocations.map((each) =>
-      'sets' in each
-        ? { ...each, sets: sets(each.sets) }
-        : { ...each, dependent: marked(each.dependent), primary: marked(each.primary) },
-    ),
+    colocations: colocations.map((each) => ({
+      ...each,
+      dependent: marked(each.dependent),
+      primary: marked(each.primary),
+    })),
     orders: orders.map((each) =>
       'sets' in each
         ? { ...each, sets: sets(each.sets) }

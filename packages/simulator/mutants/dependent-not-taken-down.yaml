@@ -1,8 +1,8 @@
 description: A dependent keeps running although no instance of its prerequisite stays up.
 caught-by: --cluster --scenario shapes --seeds 200 --from 36
 edits:
-  - file: packages/scheduler/src/ordering/keep-order.ts
+  - file: packages/scheduler/src/sequence/slot-plans.ts
     find: |
-      isRepeated(dependent, node) || isInterrupted(seenFrom(dependency, prospect, node)),
+      if (isInterrupted(prerequisite)) return lack(node) ?? interruptionOf(dependency, prerequisite);
     replace: |
-      isRepeated(dependent, node),
+      if (isInterrupted(prerequisite)) return lack(node);

@@ -1,8 +1,8 @@
 description: A serialized start does not wait for another one that is in flight.
 caught-by: --cluster --scenario shapes --seeds 200 --from 54
 edits:
-  - file: packages/scheduler/src/ordering/keep-order.ts
+  - file: packages/scheduler/src/sequence/order-relations.ts
     find: |
-      actions.filter((action) => action.inFlight)
+      [...thens.filter(hasBegun), ...unfinished(context, then)]
     replace: |
-      []
+      unfinished(context, then)

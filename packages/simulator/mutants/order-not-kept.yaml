@@ -1,7 +1,8 @@
 description: Each plan assumes that the operations of earlier plans have ended.
 caught-by: --cluster --scenario shapes --seeds 200 --from 30
 edits:
-  - file: packages/scheduler/src/run.ts
+  - file: packages/scheduler/src/sequence/slot-plan.ts
     find: |
-      keepOrder(cluster);
-    replace: ''
+      ...inFlight.filter(isRoleChange), ...changes
+    replace: |
+      ...changes

@@ -1,8 +1,8 @@
 description: A start is planned although its prerequisite will not be up.
 caught-by: --cluster --scenario shapes --seeds 200 --from 16
 edits:
-  - file: packages/scheduler/src/ordering/keep-order.ts
+  - file: packages/scheduler/src/sequence/slot-plans.ts
     find: |
-      const rules = [blockDependents, takeDependentsDown,
+      const blocks = lacking ? [block(then, lacking)] : [];
     replace: |
-      const rules = [takeDependentsDown,
+      const blocks: Demand[] = [];

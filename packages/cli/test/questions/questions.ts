@@ -109,13 +109,6 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
       ['what-if', 'node alpha lost'],
     ],
   },
-  'all stopped': {
-    cluster: { nodes: TWO, options: { 'stop-all-resources': 'true' }, resources: web },
-    asked: [
-      ['why', 'web'],
-      ['why', 'web', 'alpha'],
-    ],
-  },
   'no quorum': {
     cluster: {
       nodes: { alpha: {}, beta: { state: 'left' }, gamma: { state: 'left' } },

@@ -374,7 +374,7 @@ export interface ConfigurationDefaults extends ResourceMeta {
   /** The operator's consent to replicated or shared data without fencing. */
   readonly acceptsDataLoss: boolean;
   /** What a partition without quorum does with its running resources. */
-  readonly withoutQuorum: Exclude<NoQuorumPolicy, 'fence'>;
+  readonly withoutQuorum: NoQuorumPolicy;
 }
 
 export type AlertEvent = (typeof ALERT_EVENTS)[number];

@@ -11,13 +11,10 @@ export const SCHEDULER_ERRORS = {
     remedy: 'Correct the CIB at the line and column that the message names.',
   },
   NYX_SCHEDULER_UNSUPPORTED: {
-    meaning: 'The CIB has a bundle, a remote node, a guest node or a ticket, which the scheduler does not support.',
+    meaning:
+      'The CIB has a bundle, a remote node, a guest node, a ticket or a setting that the scheduler does not support.',
     remedy:
       'Remove it from a copy of the CIB, or use crm_simulate. To list all unsupported settings, run: nyxctl import',
-  },
-  NYX_SCHEDULER_UNSETTLED: {
-    meaning: 'The scheduler could not compute a plan, because applying the order constraints did not converge.',
-    remedy: 'Check the order constraints of the resource that the message names: two of them contradict each other.',
   },
   NYX_SCHEDULER_ASSUMPTION: {
     meaning: 'A what-if assumption could not be parsed, or names an unknown constraint or option.',

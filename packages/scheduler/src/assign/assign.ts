@@ -8,7 +8,6 @@
 
 import { pairingsOf } from '../constraints/dependencies.ts';
 import { INFINITY } from '../model/score.ts';
-import { setNextRole } from '../state/action.ts';
 import { anyAvailable, isAvailable } from '../state/availability.ts';
 import {
   type CloneState,
@@ -18,12 +17,13 @@ import {
   type NodeScores,
   type Resource,
   ROLE,
+  setNextRole,
   topOf,
   wholeTree,
 } from '../state/cluster.ts';
-import { metaFlag } from '../state/meta.ts';
 import { addToScore, ban, copyScores } from '../state/node-scores.ts';
 import { currentNode, locationsOf, placeResource } from '../state/place.ts';
+import { markUnmanaged } from '../state/running.ts';
 import { applyColocation } from './colocate.ts';
 import { addDependentScores } from './colocated-scores.ts';
 import { attractingDependentsOf, colocationsOf, dependentsOf } from './colocations.ts';
@@ -66,12 +66,10 @@ function assignPrimitive(cluster: Cluster, resource: Resource, prefer: Node | nu
   applyColocations(cluster, resource);
   limitRole(cluster, resource);
   const { options } = cluster.model;
-  if (options.fencingEnabled && !cluster.haveFencing) resource.managed = false;
+  if (options.fencingEnabled && !cluster.haveFencing) markUnmanaged(resource);
   if (!resource.managed) {
     setNextRole(resource, resource.role);
     placeResource(cluster, resource, currentNode(resource), true, stopIfFails);
-  } else if (options.stopAllResources) {
-    placeResource(cluster, resource, null, true, stopIfFails);
   } else {
     chooseNode(cluster, resource, prefer, stopIfFails);
   }
@@ -156,8 +154,7 @@ function assignGroup(cluster: Cluster, group: Resource, prefer: Node | null, sto
   setNextRole(group, first.nextRole);
   group.assigning = false;
   group.provisional = false;
-  // A group with `collocated=false` has no single node.
-  return metaFlag(group.meta, 'collocated', true) ? place : null;
+  return place;
 }
 
 // Node assignment for clones

@@ -5,7 +5,6 @@
 import { addScores, INFINITY } from '../model/score.ts';
 import { anyAvailable } from '../state/availability.ts';
 import { type Cluster, type Colocation, isMandatory, type Node, type Resource, ROLE } from '../state/cluster.ts';
-import { metaFlag } from '../state/meta.ts';
 import { addToScore, copyScores } from '../state/node-scores.ts';
 import { isPlacedInstance, locationOf, nextRoleOf, placeResource } from '../state/place.ts';
 import { placeOf } from './colocations.ts';
@@ -26,8 +25,9 @@ export function applyColocation(
   switch (primary.kind) {
     case 'group': {
       if (primary.provisional) return;
-      for (const member of membersThatCount(primary, colocation))
-        applyColocation(cluster, dependent, member, colocation);
+      // A mandatory dependent needs the whole group, which runs only if its last member does.
+      const member = primary.children.at(colocation.score >= INFINITY ? -1 : 0);
+      if (member) applyColocation(cluster, dependent, member, colocation);
       return;
     }
     case 'clone':
@@ -56,17 +56,6 @@ function effectOf(
   if (!avoids && mismatch(colocation.dependentRole, dependent)) return 'nothing';
   if (mismatch(colocation.primaryRole, primary)) return 'nothing';
   return 'location';
-}
-
-/**
- * Returns the group members that represent the group's location. One member is enough unless the group has
- * `collocated=false`.
- */
-function membersThatCount(group: Resource, { score }: Colocation): readonly Resource[] {
-  // The members may be on different nodes. A dependent can prefer their nodes, but cannot be required to run with all
-  // of them.
-  if (!metaFlag(group.meta, 'collocated', true)) return score >= INFINITY ? [] : group.children;
-  return score >= INFINITY ? group.children.slice(-1) : group.children.slice(0, 1);
 }
 
 function applyToScores(dependent: Resource, primary: Resource, colocation: Colocation): void {

@@ -7,7 +7,7 @@ import { INFINITY } from '../model/score.ts';
 import { isAvailable } from '../state/availability.ts';
 import type { Cluster, Node, NodeScore, NodeScores, Resource } from '../state/cluster.ts';
 import { newScore } from '../state/node-scores.ts';
-import { activeNodes, currentNode } from '../state/place.ts';
+import { currentNode } from '../state/place.ts';
 import { withNeighborScores } from './colocated-scores.ts';
 import { colocationsOf, dependentNeighbor, dependentsOf } from './colocations.ts';
 
@@ -72,17 +72,11 @@ export function instanceOrder(cluster: Cluster): (left: Resource, right: Resourc
 type ScoreOf = (instance: Resource) => number;
 
 function compareInstances(left: Resource, right: Resource, scoreOf: ScoreOf): number {
-  const activeLeft = activeNodes(left);
-  const activeRight = activeNodes(right);
-  if (activeLeft.all > 0 && activeRight.all > 0 && activeLeft.all !== activeRight.all) {
-    return activeLeft.all - activeRight.all;
-  }
-  const nodeLeft = allowedNode(left, activeLeft.chosen);
-  const nodeRight = allowedNode(right, activeRight.chosen);
-  const allowed = prefer(
-    activeLeft.chosen === null || nodeLeft !== null,
-    activeRight.chosen === null || nodeRight !== null,
-  );
+  const [countLeft, countRight] = [left.runningOn.length, right.runningOn.length];
+  if (countLeft > 0 && countRight > 0 && countLeft !== countRight) return countLeft - countRight;
+  const nodeLeft = allowedNode(left, currentNode(left));
+  const nodeRight = allowedNode(right, currentNode(right));
+  const allowed = prefer(countLeft === 0 || nodeLeft !== null, countRight === 0 || nodeRight !== null);
   if (allowed !== 0) return allowed;
   if (left.priority !== right.priority) return right.priority - left.priority;
   if (!nodeLeft || !nodeRight) {

@@ -8,7 +8,6 @@
 import { hasInfluence } from '../constraints/colocation.ts';
 import { addScores, INFINITY, parseScore } from '../model/score.ts';
 import type { Promotion, ScoreContribution } from '../plan/schedule.ts';
-import { setNextRole } from '../state/action.ts';
 import { isAvailable } from '../state/availability.ts';
 import {
   type CloneState,
@@ -17,6 +16,7 @@ import {
   primitivesOf,
   type Resource,
   ROLE,
+  setNextRole,
   wholeTree,
 } from '../state/cluster.ts';
 import { addToScore, contributionsOf } from '../state/node-scores.ts';

@@ -41,6 +41,11 @@ describe('an error names the limit that is exceeded:', () => {
       'the resource sets of "o" expand to more than',
     ],
     [
+      'pairs of colocated resources',
+      cib(many(400).map(dummy).join(''), `<rsc_colocation id="c">${everybody(400)}</rsc_colocation>`),
+      'the colocations expand to more than',
+    ],
+    [
       'resources in a chain',
       cib(
         many(6000).map(dummy).join(''),

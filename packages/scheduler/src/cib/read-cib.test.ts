@@ -65,6 +65,87 @@ describe.each([
   });
 });
 
+const withOption = (name: string, value: string): string =>
+  cib(DUMMY).replace(
+    '<crm_config/>',
+    `<crm_config><cluster_property_set id="p">\n<nvpair id="o" name="${name}" value="${value}"/></cluster_property_set></crm_config>`,
+  );
+const meta = (name: string, value: string): string =>
+  `<meta_attributes id="m"><nvpair id="n" name="${name}" value="${value}"/></meta_attributes>`;
+const webWith = (inside: string): string => cib(DUMMY.replace('/>', `>${inside}</primitive>`));
+
+describe.each([
+  ['option shutdown-lock=true', withOption('shutdown-lock', 'true')],
+  ['option stop-all-resources=yes', withOption('stop-all-resources', 'yes')],
+  ['option remove_after_stop=1', withOption('remove_after_stop', '1')],
+  ['option enable-startup-probes=false', withOption('enable-startup-probes', 'false')],
+  ['option no-quorum-policy=fence', withOption('no-quorum-policy', 'fence')],
+  ['"far" is a ping node', cib('').replace('</nodes>\n', '\n<node id="2" uname="far" type="ping"/></nodes>')],
+  ['"vm" is the container', webWith(meta('container', 'vm'))],
+  [
+    '"op" sets on-fail=restart-container',
+    webWith('<operations><op id="op" name="monitor" interval="10" on-fail="restart-container"/></operations>'),
+  ],
+  ['"g" sets or inherits collocated=false', cib(`<group id="g">${meta('collocated', 'false')}${DUMMY}</group>`)],
+  [
+    '"g" sets or inherits ordered=false',
+    cib(`<clone id="c">${meta('ordered', 'false')}<group id="g">${DUMMY}</group></clone>`),
+  ],
+])('a setting that Nyx lacks: %s', (problem, text) => {
+  it('is refused by name, with the location and a remedy', () => {
+    expect(() => readCib(text, { nowMs: 0 })).toThrow(
+      expect.objectContaining({
+        code: 'NYX_SCHEDULER_UNSUPPORTED',
+        message: expect.stringMatching(`^line 3, column \\d+: .*${problem}`),
+        remedy: expect.stringContaining('nyxctl import'),
+      }),
+    );
+  });
+
+  it.each([{ approximatesSettings: true }, { omitsUnsupported: true }])('is read with %o', (options) => {
+    expect(readCib(text, { nowMs: 0, ...options }).nodes).toMatchObject([{ name: 'node1' }]);
+  });
+});
+
+it.each([
+  ['shutdown-lock=false', withOption('shutdown-lock', 'false')],
+  ['shutdown-lock-limit', withOption('shutdown-lock-limit', '1h')],
+  ['stop-all-resources=false', withOption('stop-all-resources', 'false')],
+  ['enable-startup-probes=true', withOption('enable-startup-probes', 'true')],
+  ['a group with ordered=true', cib(`<group id="g">${meta('ordered', 'true')}${DUMMY}</group>`)],
+  ['a cloned primitive with ordered=false', cib(`<clone id="c">${meta('ordered', 'false')}${DUMMY}</clone>`)],
+  ['a parameter named container', webWith(meta('container', 'vm').replaceAll('meta_', 'instance_'))],
+])('reads a setting that changes no rule: %s', (_, text) => {
+  expect(readCib(text, { nowMs: 0 }).resources).toHaveLength(1);
+});
+
+describe('resource sets', () => {
+  const set = (members: string, attributes = ''): string =>
+    `<resource_set id="${members}" ${attributes}>${[...members].map((id) => `<resource_ref id="${id}"/>`).join('')}</resource_set>`;
+  const read = (constraint: string) =>
+    readCib(cib([...'abcd'].map((id) => DUMMY.replace('web', id)).join(''), constraint), { nowMs: 0 }).constraints;
+
+  it.each([
+    ['each member follows the previous one', 'INFINITY', set('abc'), 'ba cb'],
+    ['with ordering=listed, each member follows the next one', 'INFINITY', set('abc', 'ordering="listed"'), 'ab bc'],
+    ['all members are kept apart', '-INFINITY', set('abc'), 'ba ca cb'],
+    ['a set follows the last member of the next one', '10', set('ab', 'sequential="false"') + set('cd'), 'ad bd dc'],
+  ])('become pairs of colocated resources: %s', (_, score, sets, pairs) => {
+    const { colocations } = read(`<rsc_colocation id="x" score="${score}">${sets}</rsc_colocation>`);
+    expect(colocations.map(({ dependent, primary }) => dependent + primary).join(' ')).toBe(pairs);
+  });
+
+  it.each([
+    ['the members of a sequential set are stages', set('abc'), ['a b c']],
+    ['a set waits for all of the previous one', set('ab', 'sequential="false"') + set('cd'), ['c d', 'ab cd']],
+    ['with sequential=true, only for its last member', set('ab', 'sequential="true"') + set('c'), ['a b', 'b c']],
+  ])('become ordered stages: %s', (_, sets, stages) => {
+    const { orders } = read(`<rsc_order id="x">${sets}</rsc_order>`);
+    const lists = orders.map((order) => ('sets' in order ? order.sets.map(({ resources }) => resources.join('')) : []));
+    expect(lists.map((list) => list.join(' '))).toEqual(stages);
+  });
+});
+
 const constrained = (constraint: string): string =>
   cib(DUMMY).replace('</resources>', `$&<constraints>${constraint}</constraints>`);
 
@@ -97,13 +178,13 @@ it('reads a CIB whose last ticket has been cleaned up', () => {
 
 describe('the model read from a CIB', () => {
   it('is the same for the old and the new name of an option', () => {
-    const withOption = (name: string): string =>
+    const withName = (name: string): string =>
       cib(DUMMY).replace(
         '<crm_config/>',
         `<crm_config><cluster_property_set id="o"><nvpair id="f" name="${name}" value="false"/></cluster_property_set></crm_config>`,
       );
-    expect(readCib(withOption('stonith-enabled'), { nowMs: 0 }).options).toEqual(
-      readCib(withOption('fencing-enabled'), { nowMs: 0 }).options,
+    expect(readCib(withName('stonith-enabled'), { nowMs: 0 }).options).toEqual(
+      readCib(withName('fencing-enabled'), { nowMs: 0 }).options,
     );
   });
 

@@ -6,7 +6,6 @@
  * tags and references. Features that current Pacemaker has dropped (the nagios and upstart resource classes) are omitted together with everything that refers to them.
  */
 
-import { NyxError } from '@nyx/foundation';
 import type { ClusterModel, FencingLevel } from '../model/cluster-model.ts';
 import { configuredTree } from '../model/resource-tree.ts';
 import type { Clock } from '../rules/time-zone.ts';
@@ -19,6 +18,7 @@ import { readConditionalOnFail, readSettings } from './read-operations.ts';
 import { readOptions, readWrittenOptions } from './read-options.ts';
 import { readResources } from './read-resources.ts';
 import { readFailCounts, readHistory } from './read-status.ts';
+import { refuseBundlesAndRemoteNodes, refuseSettings, refuseTickets } from './unsupported.ts';
 import { childOf, childrenOf, errorAt, type XmlElement } from './xml-tree.ts';
 
 export interface ReadCibOptions {
@@ -33,20 +33,36 @@ export interface ReadCibOptions {
    * remote and guest nodes are read as ordinary primitives. A plan for such a model is not what Pacemaker would do.
    */
   readonly omitsUnsupported?: boolean;
+  /**
+   * If true, a setting that Nyx lacks is replaced as the import replaces it, instead of being refused: ping nodes are left
+   * out, `stop-all-resources` becomes the default `target-role`, and the others have no effect. Implied by `omitsUnsupported`.
+   */
+  readonly approximatesSettings?: boolean;
 }
 
 /**
  * Parses a CIB into a cluster model. Throws `NYX_SCHEDULER_INVALID_CIB`, with line and column, if the CIB is invalid, and
- * `NYX_SCHEDULER_UNSUPPORTED` if it has a bundle, a remote node or a guest node, or uses tickets. No option
- * omits a ticket: its resources would then run at two sites.
+ * `NYX_SCHEDULER_UNSUPPORTED` if it has a bundle, a remote node, a guest node, a ticket or a setting that Nyx lacks. No
+ * option omits a ticket: its resources would then run at two sites.
  */
 export function readCib(text: string, options: ReadCibOptions): ClusterModel {
   const root = parseXml(text);
   if (root.name !== 'cib') throw errorAt(root, `the root element is <${root.name}>, not <cib>`);
-  refuseFirst(root, ticketProblemOf, TICKET_REMEDY);
-  if (!options.omitsUnsupported) refuseFirst(root, problemOf);
-  return modelOf(root, (options.asSaved ? savedAtMs(root) : null) ?? options.nowMs, options.timeZone);
+  refuseTickets(root);
+  if (!options.omitsUnsupported) refuseBundlesAndRemoteNodes(root);
+  const nowMs = (options.asSaved ? savedAtMs(root) : null) ?? options.nowMs;
+  const document = indexDocument(root, { nowMs, timeZone: options.timeZone });
+  const model = modelOf(document, nowMs, options.timeZone);
+  if (!options.omitsUnsupported && !options.approximatesSettings) refuseSettings(document, model);
+  return model;
 }
+
+/** True if the CIB has `stop-all-resources` enabled, which even overrides a resource's own `target-role`. */
+export const stopsAllResources = (text: string, { nowMs, timeZone }: ReadCibOptions): boolean =>
+  stopsAll(readWrittenOptions(indexDocument(parseXml(text), { nowMs, timeZone })));
+
+const stopsAll = (written: Readonly<Record<string, string>>): boolean =>
+  readBoolean(written['stop-all-resources'], false);
 
 /** Returns the time at which the CIB was saved as scheduler input, or `null`. */
 function savedAtMs({ attributes }: XmlElement): number | null {
@@ -54,10 +70,10 @@ function savedAtMs({ attributes }: XmlElement): number | null {
   return seconds !== undefined && /^\d{1,12}$/.test(seconds) ? Number(seconds) * 1000 : null;
 }
 
-function modelOf(root: XmlElement, nowMs: number, timeZone: string | undefined): ClusterModel {
-  const document = indexDocument(root, { nowMs, timeZone });
+function modelOf(document: CibDocument, nowMs: number, timeZone: string | undefined): ClusterModel {
+  const { root } = document;
   const written = readWrittenOptions(document);
-  const options = readOptions(document, written);
+  const options = readOptions(written);
   const nodes = readNodes(document, options);
   const { resources, defaults, conditionalDefaults } = readResources(document, written);
   const configuration = childOf(root, 'configuration');
@@ -87,7 +103,7 @@ function modelOf(root: XmlElement, nowMs: number, timeZone: string | undefined):
     fenceDevices: [],
     fencingLevels: readFencingLevels(configuration),
     resources,
-    resourceDefaults: defaults,
+    resourceDefaults: stopsAll(written) ? { ...defaults, 'target-role': 'Stopped' } : defaults,
     ...(conditionalDefaults.length > 0 ? { conditionalDefaults } : {}),
     operationDefaults: readSettings(operationDefaults),
     ...(conditionalOnFail.length === 0 ? {} : { conditionalOnFail }),
@@ -129,50 +145,4 @@ function readFencingLevels(configuration: XmlElement | undefined): readonly Fenc
     level: Number.parseInt(attributes.index ?? '1', 10) || 1,
     devices: (attributes.devices ?? '').split(',').map((device) => device.trim()),
   }));
-}
-
-/**
- * Refuses the first element at or below `element` in which `find` sees a problem. The scheduler has no rules for it, and
- * a plan that ignored it would look valid and be wrong.
- */
-function refuseFirst(element: XmlElement, find: typeof problemOf, remedy?: string, parent?: XmlElement): void {
-  const problem = find(element, parent);
-  if (problem !== null) {
-    const { line, column, name } = element;
-    throw new NyxError('NYX_SCHEDULER_UNSUPPORTED', `line ${line}, column ${column}: ${problem}`, {
-      data: { line, column, element: name },
-      ...(remedy === undefined ? {} : { remedy }),
-    });
-  }
-  for (const child of element.children) refuseFirst(child, find, remedy, element);
-}
-
-function problemOf({ name, attributes }: XmlElement, parent: XmlElement | undefined): string | null {
-  const { id = '', type } = attributes;
-  if (name === 'bundle') return `"${id}" is a bundle, which Nyx does not support`;
-  // The agent identifies a connection in the configuration, and also in the history after it has been removed.
-  const isConnection = attributes.class === 'ocf' && attributes.provider === 'pacemaker' && type === 'remote';
-  if (isConnection || (name === 'node' && type === 'remote')) {
-    return `"${id}" is a remote node, which Nyx does not support`;
-  }
-  if (parent?.name === 'meta_attributes' && attributes.name === 'remote-node') {
-    return `"${attributes.value ?? ''}" is a guest node, which Nyx does not support`;
-  }
-  return null;
-}
-
-const TICKET_REMEDY =
-  'Keep a multi-site cluster on Pacemaker: without its tickets, a service could run at two sites. Only if no other site ' +
-  'can run these resources, remove the ticket constraints and booth, and then run for each ticket: ' +
-  'crm_ticket --ticket TICKET --cleanup --force';
-
-function ticketProblemOf({ name, attributes }: XmlElement): string | null {
-  const { id = '', provider, type = '' } = attributes;
-  if (name === 'rsc_ticket') return `"${id}" is a ticket constraint, and Nyx does not support tickets`;
-  // Even without a constraint, an agent or another site may act on the state of a ticket.
-  if (name === 'ticket_state') return `"${id}" is a ticket in the status section, and Nyx does not support tickets`;
-  const isBooth = provider === 'booth' || /^booth(-site$|@)/.test(type);
-  if (isBooth && (name === 'primitive' || name === 'template'))
-    return `"${id}" belongs to the ticket manager booth, and Nyx does not support tickets`;
-  return null;
 }

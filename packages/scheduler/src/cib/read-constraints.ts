@@ -1,8 +1,8 @@
-/** Reads constraints from a CIB. References to templates and tags are expanded to resource sets. */
+/** Reads constraints from a CIB. References to templates and tags are read as resource sets. */
+import { PAIRS_MAX } from '../model/check.ts';
 import type { UnknownReference } from '../model/cluster-model.ts';
 import type {
   ColocationConstraint,
-  ColocationSetConstraint,
   ConstraintRole,
   ConstraintsModel,
   LocationConstraint,
@@ -10,13 +10,13 @@ import type {
   OrderedOperation,
   OrderKind,
   OrderSetConstraint,
-  ResourceSet,
 } from '../model/constraint.ts';
 import { INFINITY } from '../model/score.ts';
 import { holds } from '../rules/evaluate.ts';
 import { type CibDocument, readBoolean, readScore, requiredAttribute, resolveReference } from './document.ts';
 import { readRole } from './read-operations.ts';
 import { readRule } from './read-rules.ts';
+import { colocatedPairs, orderedStages, type WrittenSet } from './resource-sets.ts';
 import { childOf, childrenOf, errorAt, type XmlElement } from './xml-tree.ts';
 
 /** The resource IDs that constraints may refer to. `rsc-pattern` matches only the top-level IDs. */
@@ -36,7 +36,10 @@ export function readConstraints(document: CibDocument, known: KnownResources): C
         constraints.locations.push(...readLocation(document, known, element));
         break;
       case 'rsc_colocation':
-        constraints.colocations.push(...readColocation(document, known, element));
+        for (const pair of readColocation(document, known, element)) {
+          if (constraints.colocations.push(pair) > PAIRS_MAX)
+            throw errorAt(element, `the colocations expand to more than ${PAIRS_MAX} pairs of resources`);
+        }
         break;
       case 'rsc_order':
         constraints.orders.push(...readOrder(document, known, element));
@@ -102,23 +105,22 @@ function readOperation(element: XmlElement, name: string): OrderedOperation | un
   return operation;
 }
 
-function readSets(document: CibDocument, known: KnownResources, element: XmlElement): readonly ResourceSet[] {
+function readSets(document: CibDocument, known: KnownResources, element: XmlElement): readonly WrittenSet[] {
   return childrenOf(element, 'resource_set').map((written) => {
     const set = resolveReference(document, written);
     const action = readOperation(set, 'action');
-    const ordering = set.attributes.ordering;
     return {
       id: set.attributes.id ?? '',
       resources: childrenOf(set, 'resource_ref').flatMap((ref) =>
         expand(document, known, requiredAttribute(ref, 'id')),
       ),
-      sequential: readBoolean(set.attributes.sequential, true),
-      orderedMembers: readBoolean(set.attributes.sequential, false) ? 'outermost' : 'all',
+      isSequential: readBoolean(set.attributes.sequential, true),
+      ordersOnlyEnds: readBoolean(set.attributes.sequential, false),
       requireAll: readBoolean(set.attributes['require-all'], true),
       ...roleOf(set.attributes.role),
       ...(action === undefined ? {} : { action }),
       ...(set.attributes.score === undefined ? {} : { score: readScore(set, set.attributes.score, 0) }),
-      ...(ordering === 'listed' || ordering === 'group' ? { ordering } : {}),
+      followsNext: set.attributes.ordering === 'listed',
     };
   });
 }
@@ -202,7 +204,7 @@ function readColocation(
   document: CibDocument,
   known: KnownResources,
   element: XmlElement,
-): readonly (ColocationConstraint | ColocationSetConstraint)[] {
+): Iterable<ColocationConstraint> {
   const id = requiredAttribute(element, 'id');
   const score = readScore(element, element.attributes.score, element.attributes.score === undefined ? INFINITY : 0);
   const nodeAttribute = element.attributes['node-attribute'];
@@ -214,7 +216,7 @@ function readColocation(
     ...(influence === undefined ? {} : { influence: readBoolean(influence, true) }),
   };
   const sets = readSets(document, known, element);
-  if (sets.length > 0) return [{ ...shared, sets }];
+  if (sets.length > 0) return colocatedPairs(sets, shared);
   const { rsc, 'with-rsc': withRsc } = element.attributes;
   if (rsc === undefined || withRsc === undefined) return [];
   const dependentRole = readRole(element.attributes['rsc-role']);
@@ -232,14 +234,14 @@ function readColocation(
   }
   // Only one side of a colocation may be a tag or template. Anything more requires resource sets.
   if (!isPlain(known, rsc) && !isPlain(known, withRsc)) return [];
-  const asSet = (resource: string, role: ConstraintRole | undefined): ResourceSet => ({
+  const asSet = (resource: string, role: ConstraintRole | undefined): WrittenSet => ({
     id: resource,
     resources: expand(document, known, resource),
-    sequential: false,
+    isSequential: false,
     requireAll: true,
     ...(role === undefined ? {} : { role }),
   });
-  return [{ ...shared, sets: [asSet(rsc, dependentRole), asSet(withRsc, primaryRole)] }];
+  return colocatedPairs([asSet(rsc, dependentRole), asSet(withRsc, primaryRole)], shared);
 }
 
 function readOrderKind(element: XmlElement): OrderKind {
@@ -261,8 +263,10 @@ function readOrder(
     kind: readOrderKind(element),
     ...(symmetricalText === undefined ? {} : { symmetrical: readBoolean(symmetricalText, true) }),
   };
+  const expanded = (written: readonly WrittenSet[]) =>
+    orderedStages(written, shared.kind).map((sets) => ({ ...shared, sets }));
   const sets = readSets(document, known, element);
-  if (sets.length > 0) return [{ ...shared, sets }];
+  if (sets.length > 0) return expanded(sets);
   const { first, then } = element.attributes;
   if (first === undefined || then === undefined) return [];
   const firstAction = readOperation(element, 'first-action') ?? 'start';
@@ -280,12 +284,12 @@ function readOrder(
       },
     ];
   }
-  const asSet = (resource: string, action: OrderedOperation): ResourceSet => ({
+  const asSet = (resource: string, action: OrderedOperation): WrittenSet => ({
     id: resource,
     resources: expand(document, known, resource),
-    sequential: false,
+    isSequential: false,
     requireAll: true,
     action,
   });
-  return [{ ...shared, sets: [asSet(first, firstAction), asSet(then, thenAction)] }];
+  return expanded([asSet(first, firstAction), asSet(then, thenAction)]);
 }

@@ -109,12 +109,10 @@ function readNode(
   return {
     id,
     name,
-    kind: element.attributes.type === 'ping' ? 'ping' : 'member',
     ...readPresence(options, state, transientAttributes, attributes),
     standby: readBoolean(effective.standby, false),
     maintenance: readBoolean(effective.maintenance, false),
     shutdownRequested: shutdownAt > 0,
-    ...(shutdownAt > 0 ? { shutdownSinceMs: shutdownAt * 1000 } : {}),
     attributes,
     transientAttributes,
     ...(score === null || score === 0 ? {} : { score }),
@@ -137,7 +135,7 @@ export function readNodes(document: CibDocument, options: ClusterOptions): reado
   for (const element of configured) {
     const { id, uname } = element.attributes;
     if (id === undefined || uname === undefined) throw errorAt(element, '<node> needs an id and a uname');
-    if (seen.has(uname) || element.attributes.type === 'remote') continue;
+    if (seen.has(uname) || element.attributes.type === 'remote' || element.attributes.type === 'ping') continue;
     seen.add(uname);
     const state = states.get(id) ?? [...states.values()].find((candidate) => candidate.attributes.uname === uname);
     nodes.push(readNode(document, options, element, state));

@@ -136,7 +136,8 @@ function readOperation(context: ResourceContext, written: XmlElement, agent: Res
 export function readSettings(
   settings: Readonly<Record<string, string>>,
 ): Omit<OperationModel, 'name' | 'intervalMs' | 'id'> {
-  const onFail = settings['on-fail'] ?? settings.on_fail;
+  const policy = settings['on-fail'] ?? settings.on_fail;
+  const onFail = policy === 'restart-container' ? 'restart' : policy;
   const role = readRole(settings.role);
   // The origin may be a time of day without a date.
   const moment = settings['interval-origin']?.replace(/^T?(?=\d\d:)/, '1970-01-01 ');

@@ -1,5 +1,5 @@
 /** Reads cluster options from a CIB, under both their current and their deprecated names. */
-import { type ClusterOptions, DEFAULT_OPTIONS, type NoQuorumPolicy } from '../model/options.ts';
+import { type ClusterOptions, DEFAULT_OPTIONS } from '../model/options.ts';
 import { INFINITY, parseScore } from '../model/score.ts';
 import { attributeBlocks, mergeBlocks } from './attribute-blocks.ts';
 import { type CibDocument, readBoolean, readInterval } from './document.ts';
@@ -15,7 +15,6 @@ const OLDER_NAMES: Readonly<Record<string, readonly string[]>> = {
   'symmetric-cluster': ['symmetric_cluster'],
   'stop-removed-resources': ['stop-orphan-resources', 'stop_orphan_resources'],
   'cancel-removed-actions': ['stop-orphan-actions', 'stop_orphan_actions'],
-  'remove-after-stop': ['remove_after_stop'],
   'startup-fencing': ['startup_fencing'],
   'maintenance-mode': ['maintenance_mode'],
   'default-action-timeout': ['default_action_timeout'],
@@ -41,32 +40,14 @@ export function readWrittenOptions(document: CibDocument): Readonly<Record<strin
   return written;
 }
 
-function readNoQuorumPolicy(document: CibDocument, text: string | undefined, fencing: boolean): NoQuorumPolicy {
-  switch (text) {
-    case 'ignore':
-    case 'freeze':
-    case 'demote':
-      return text;
-    case 'suicide':
-    case 'fence': {
-      // A partition that never had quorum must not fence itself, or the cluster could never start.
-      const hadQuorum =
-        readBoolean(document.root.attributes['have-quorum'], false) ||
-        readBoolean(document.root.attributes['no-quorum-panic'], false);
-      return fencing && hadQuorum ? 'fence' : 'stop';
-    }
-    default:
-      return 'stop';
-  }
-}
-
+const NO_QUORUM = ['stop', 'freeze', 'ignore', 'demote'] as const;
 const PLACEMENT = ['default', 'utilization', 'minimal', 'balanced'] as const;
 const HEALTH = ['none', 'migrate-on-red', 'only-green', 'progressive', 'custom'] as const;
 
 const oneOf = <Word extends string>(words: readonly Word[], text: string | undefined, fallback: Word): Word =>
   words.find((word) => word === text) ?? fallback;
 
-export function readOptions(document: CibDocument, written: Readonly<Record<string, string>>): ClusterOptions {
+export function readOptions(written: Readonly<Record<string, string>>): ClusterOptions {
   const flag = (name: string, fallback: boolean): boolean => readBoolean(written[name], fallback);
   const duration = (name: string, fallback: number): number =>
     written[name] === undefined ? fallback : readInterval(written[name]);
@@ -79,10 +60,9 @@ export function readOptions(document: CibDocument, written: Readonly<Record<stri
   const fencingAction = written['fencing-action'];
   return {
     ...DEFAULT_OPTIONS,
-    noQuorumPolicy: readNoQuorumPolicy(document, written['no-quorum-policy'], fencingEnabled),
+    noQuorumPolicy: oneOf(NO_QUORUM, written['no-quorum-policy'], 'stop'),
     symmetricCluster: flag('symmetric-cluster', true),
     maintenanceMode: flag('maintenance-mode', false),
-    stopAllResources: flag('stop-all-resources', false),
     fencingEnabled,
     fencingAction: fencingAction === 'off' || fencingAction === 'poweroff' ? 'off' : 'reboot',
     fencingTimeoutMs: duration('fencing-timeout', DEFAULT_OPTIONS.fencingTimeoutMs),
@@ -95,10 +75,6 @@ export function readOptions(document: CibDocument, written: Readonly<Record<stri
     startFailureIsFatal: flag('start-failure-is-fatal', true),
     stopRemovedResources: flag('stop-removed-resources', true),
     cancelRemovedActions: flag('cancel-removed-actions', true),
-    removeAfterStop: flag('remove-after-stop', false),
-    enableStartupProbes: flag('enable-startup-probes', true),
-    shutdownLock: flag('shutdown-lock', false),
-    shutdownLockLimitMs: duration('shutdown-lock-limit', 0),
     placementStrategy: oneOf(PLACEMENT, written['placement-strategy'], 'default'),
     nodeHealthStrategy: oneOf(HEALTH, written['node-health-strategy'], 'none'),
     nodeHealthBase: health('node-health-base', 0),

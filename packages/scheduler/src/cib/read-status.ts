@@ -91,18 +91,15 @@ export function readHistory(document: CibDocument, nodes: readonly NodeModel[]):
     const node = names.get(state.attributes.id ?? '') ?? state.attributes.uname;
     if (node === undefined) continue;
     for (const entry of childrenOf(childOf(childOf(state, 'lrm'), 'lrm_resources'), 'lrm_resource')) {
-      const { id, class: agentClass, provider, type, container } = entry.attributes;
+      const { id, class: agentClass, provider, type } = entry.attributes;
       if (id === undefined) continue;
-      const lock = Number.parseInt(entry.attributes['shutdown-lock'] ?? '', 10);
       history.push({
         node,
         resource: id,
         ...(agentClass === undefined || type === undefined
           ? {}
           : { agent: { class: agentClass, type, ...(provider === undefined ? {} : { provider }) } }),
-        ...(container === undefined ? {} : { container }),
         operations: childrenOf(entry, 'lrm_rsc_op').map(readRecord),
-        ...(Number.isNaN(lock) ? {} : { shutdownLock: lock }),
       });
     }
   }

@@ -1,9 +1,10 @@
 /**
- * Expands colocation constraints, including those with resource sets, into pairs of dependent and primary.
+ * Turns colocation constraints and groups into pairs of dependent and primary.
  * `assign/colocate.ts` applies each pair to the scores.
  */
-import type { ColocationConstraint, ColocationSetConstraint, ResourceSet } from '../model/constraint.ts';
-import { type Cluster, type Colocation, type Resource, ROLE, type RoleRank } from '../state/cluster.ts';
+import type { ColocationConstraint } from '../model/constraint.ts';
+import { INFINITY } from '../model/score.ts';
+import { type Cluster, type Colocation, type Resource, ROLE, type RoleRank, wholeTree } from '../state/cluster.ts';
 import { rankOf } from '../state/meta.ts';
 import { namedResource } from './named-resource.ts';
 
@@ -24,7 +25,7 @@ interface Pair {
 }
 
 /** Adds a colocation between a dependent and a primary. A score of zero is ignored. */
-export function colocate(pair: Pair): void {
+function colocate(pair: Pair): void {
   if (pair.score === 0) return;
   const colocation: Colocation = {
     id: pair.id,
@@ -71,13 +72,21 @@ export function hasInfluence(colocation: Colocation, resource: Resource = coloca
 }
 
 export function addColocationConstraints(cluster: Cluster): void {
-  for (const constraint of cluster.model.constraints.colocations) {
-    if ('sets' in constraint) addSets(cluster, constraint);
-    else addSimple(cluster, constraint);
+  for (const constraint of cluster.model.constraints.colocations) addConstraint(cluster, constraint);
+}
+
+/** Keeps each member of a group on the node of the member before it. */
+export function colocateGroupMembers(cluster: Cluster): void {
+  for (const { kind, children } of cluster.resources.flatMap(wholeTree)) {
+    if (kind !== 'group') continue;
+    children.forEach((dependent, index) => {
+      const primary = children[index - 1];
+      if (primary) colocate({ id: '#group-members', score: INFINITY, dependent, primary });
+    });
   }
 }
 
-function addSimple(cluster: Cluster, constraint: ColocationConstraint): void {
+function addConstraint(cluster: Cluster, constraint: ColocationConstraint): void {
   const dependent = namedResource(cluster, constraint.dependent);
   const primary = namedResource(cluster, constraint.primary);
   if (!dependent || !primary) return;
@@ -91,70 +100,4 @@ function addSimple(cluster: Cluster, constraint: ColocationConstraint): void {
     nodeAttribute: constraint.nodeAttribute,
     influence: constraint.influence,
   });
-}
-
-const resourcesOf = (cluster: Cluster, set: ResourceSet): readonly Resource[] =>
-  set.resources.flatMap((id) => namedResource(cluster, id) ?? []);
-
-function addSets(cluster: Cluster, constraint: ColocationSetConstraint): void {
-  let last: ResourceSet | null = null;
-  for (const set of constraint.sets) {
-    addWithinSet(cluster, constraint, set);
-    if (last) addBetweenSets(cluster, constraint, last, set);
-    last = set;
-  }
-}
-
-function addWithinSet(cluster: Cluster, constraint: ColocationSetConstraint, set: ResourceSet): void {
-  const score = set.score ?? constraint.score;
-  if (!set.sequential || score === 0) return;
-  const role = roleOf(set.role);
-  const resources = resourcesOf(cluster, set);
-  const bind = (dependent: Resource, primary: Resource): void =>
-    colocate({
-      id: constraint.id,
-      score,
-      dependent,
-      primary,
-      dependentRole: role,
-      primaryRole: role,
-      nodeAttribute: constraint.nodeAttribute,
-      influence: constraint.influence,
-    });
-  resources.forEach((resource, index) => {
-    if (score < 0) for (const prior of resources.slice(0, index)) bind(resource, prior);
-    else if (index > 0) {
-      const previous = resources[index - 1] as Resource;
-      if (set.ordering === 'listed') bind(previous, resource);
-      else bind(resource, previous);
-    }
-  });
-}
-
-function addBetweenSets(
-  cluster: Cluster,
-  constraint: ColocationSetConstraint,
-  dependents: ResourceSet,
-  primaries: ResourceSet,
-): void {
-  const chosenDependents = dependents.sequential
-    ? resourcesOf(cluster, dependents).slice(0, 1)
-    : resourcesOf(cluster, dependents);
-  const chosenPrimaries = primaries.sequential
-    ? resourcesOf(cluster, primaries).slice(-1)
-    : resourcesOf(cluster, primaries);
-  for (const dependent of chosenDependents) {
-    for (const primary of chosenPrimaries) {
-      colocate({
-        id: constraint.id,
-        score: constraint.score,
-        dependent,
-        primary,
-        dependentRole: roleOf(dependents.role),
-        primaryRole: roleOf(primaries.role),
-        nodeAttribute: constraint.nodeAttribute,
-        influence: constraint.influence,
-      });
-    }
-  }
 }

@@ -13,7 +13,7 @@ import {
   type RoleRank,
 } from '../state/cluster.ts';
 import { parametersOn } from '../state/digests.ts';
-import { metaFlag, rankOf } from '../state/meta.ts';
+import { rankOf } from '../state/meta.ts';
 import { addToScore, newScore } from '../state/node-scores.ts';
 import { namedResource } from './named-resource.ts';
 
@@ -71,18 +71,14 @@ function unfold(cluster: Cluster, constraint: LocationConstraint, resource: Reso
 }
 
 const parametersOf = (cluster: Cluster, resource: Resource, node: Node): Readonly<Record<string, string>> => {
-  const primitive = primitivesOf(resource)[0];
-  return primitive ? parametersOn(cluster, primitive, node) : {};
+  const primitive = primitivesOf(resource)[0]?.model;
+  return primitive ? parametersOn(cluster.model, primitive, node.attributes) : {};
 };
 
 const DISCOVERY_RANK = { always: 0, never: 1, exclusive: 2 } as const;
 
-/** True if the resource is a group whose members all run on the same node. */
-const isTogether = (resource: Resource): boolean =>
-  resource.kind === 'group' && metaFlag(resource.meta, 'collocated', true);
-
 /**
- * Adds a location constraint's scores to the resource. For a group whose members are colocated, only the first member
+ * Adds a location constraint's scores to the resource. For a group, only the first member
  * gets the scores, because the others follow it.
  */
 export function applyLocation(location: Location, resource: Resource = location.resource, factor = 1): void {
@@ -100,7 +96,7 @@ export function applyLocation(location: Location, resource: Resource = location.
     }
   }
   resource.children.forEach((child, index) => {
-    applyLocation(location, child, index > 0 && isTogether(resource) ? 0 : factor);
+    applyLocation(location, child, index > 0 && resource.kind === 'group' ? 0 : factor);
   });
 }
 

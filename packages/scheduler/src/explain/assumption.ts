@@ -234,7 +234,7 @@ function setValue(model: ClusterModel, owner: string, name: string, value: strin
 }
 
 const WORDS: Partial<Readonly<Record<keyof ClusterOptions, readonly string[]>>> = {
-  noQuorumPolicy: ['stop', 'freeze', 'ignore', 'demote', 'fence'],
+  noQuorumPolicy: ['stop', 'freeze', 'ignore', 'demote'],
   fencingAction: ['reboot', 'off'],
   placementStrategy: ['default', 'utilization', 'minimal', 'balanced'],
   nodeHealthStrategy: ['none', 'migrate-on-red', 'only-green', 'progressive', 'custom'],

@@ -49,7 +49,8 @@ describe('what if', () => {
     expect(whatIf(running, ['res_ip failed on nyx-primary']).changes).toContain('recover res_ip on nyx-primary');
     expect(whatIf(running, ['move nyx-service to nyx-secondary']).differences).toHaveLength(1);
     expect(whatIf(running, ['set nyx-service target-role=Stopped']).differences[0]?.after).toBe('nowhere');
-    expect(whatIf(running, ['set cluster stop-all-resources=true']).differences[0]?.after).toBe('nowhere');
+    const optIn = ['set cluster symmetric-cluster=false', 'node nyx-primary standby'];
+    expect(whatIf(running, optIn).differences[0]?.after).toBe('nowhere');
     expect(whatIf(running, ['quorum lost']).differences[0]?.after).toBe('nowhere');
   });
 
@@ -61,7 +62,7 @@ describe('what if', () => {
     [
       'set cluster no-quorum-policy=halt',
       'invalid value "halt" for no-quorum-policy',
-      'Valid values: stop, freeze, ignore, demote, fence.',
+      'Valid values: stop, freeze, ignore, demote.',
     ],
     ['remove constraint x', 'there is no constraint "x"', 'Use an existing name (none is configured).'],
     ['the moon falls', '"the moon falls" is not a valid assumption', `Use one of: ${ASSUMPTION_FORMS.join('; ')}.`],

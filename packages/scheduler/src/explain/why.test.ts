@@ -127,19 +127,6 @@ describe('why', () => {
     ]);
   });
 
-  it('names the failed resource inside a container that is restarted', () => {
-    const resources = [dummy('res_filesystem'), dummy('res_ip'), dummy('res_nginx', { container: 'res_ip' })];
-    const answer = why(
-      twoNodes({ ...failing(1), resources, resourceDefaults: { 'resource-stickiness': '100' } }),
-      'res_ip',
-    );
-    expect(answer.sentence).toBe('res_ip will be restarted on nyx-primary');
-    expect(reasons(answer)).toEqual([
-      'res_nginx is recovered by restarting its container res_ip',
-      'res_nginx failed on nyx-primary (monitor: not running)',
-    ]);
-  });
-
   it('gives scores as sums of named parts', () => {
     const { members } = why(twoNodes({ history: serviceOn('nyx-primary') }), 'nyx-service');
     expect(members.map(({ resource }) => resource)).toEqual(MEMBERS);

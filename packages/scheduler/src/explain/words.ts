@@ -50,17 +50,10 @@ const OPERATIONS = new Map(
     notify: () => t`notify`,
     cancel: () => t`cancel`,
     delete: () => t`delete`,
-    running: () => t`start`,
-    stopped: () => t`stop`,
-    promoted: () => t`promote`,
-    demoted: () => t`demote`,
   }),
 );
 
-/**
- * Names an operation. A group's or clone's completion step, such as `running`, has the name of its operation. Other
- * names, such as `migrate_to`, are the same in every language.
- */
+/** Names an operation. Unlisted names, such as `migrate_to`, are the same in every language. */
 export const operationWords = (operation: string): string => OPERATIONS.get(operation)?.() ?? operation;
 
 /** Describes one contribution to a score. */
@@ -86,8 +79,6 @@ export function contributionWords({ kind, source, score, reason }: ScoreContribu
       return t`node capacity`;
     case 'promotion':
       return source === '' ? t`no promotion score was set` : t`promotion score of ${source.replace(/^master-/, '')}`;
-    case 'shutdown-lock':
-      return t`a shutdown lock holds the resource on ${source} until that node rejoins`;
     case 'interleave':
       return t`the clone that must start first does not run on that node (constraint ${source})`;
     case 'clone-limit':
@@ -233,6 +224,10 @@ export function reasonWords(reason: PlanReason): string {
       return t`this action depends on the ${operationWords(reason.task)} of ${reason.resource}, which is blocked`;
     case 'primary-blocked':
       return t`the resource is colocated with ${reason.resource}, which cannot be assigned to a node`;
+    case 'unfenced':
+      return t`${reason.node} must be fenced first, which is not possible`;
+    case 'too-few':
+      return t`too few of the resources that constraint ${reason.constraint} requires can run`;
     case 'active-there':
       return t`${reason.resource} is thought to be active there`;
     case 'failed-there':

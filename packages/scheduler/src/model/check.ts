@@ -4,14 +4,14 @@
  */
 import { NyxError, t } from '@nyx/foundation';
 import type { ClusterModel } from './cluster-model.ts';
-import type { ConstraintsModel, ResourceSet } from './constraint.ts';
+import type { ConstraintsModel, OrderSetConstraint } from './constraint.ts';
 import type { ResourceModel } from './resource.ts';
 
 /**
  * The maximum total number of resource pairs that resource sets may expand to. Far above any real configuration, but
  * still feasible to schedule.
  */
-const PAIRS_MAX = 100_000;
+export const PAIRS_MAX = 100_000;
 
 /**
  * Throws `NYX_SCHEDULER_INVALID_MODEL` if a node name or resource ID is duplicated, or if resource sets expand to too
@@ -26,14 +26,11 @@ export function checkModel(model: ClusterModel): void {
   refuseManyPairs(model.constraints);
 }
 
-function refuseManyPairs({ orders, colocations }: ConstraintsModel): void {
+function refuseManyPairs({ orders }: ConstraintsModel): void {
   let pairs = 0;
-  for (const constraint of [...orders, ...colocations]) {
+  for (const constraint of orders) {
     if (!('sets' in constraint)) continue;
-    const ordered = 'kind' in constraint;
-    const isChain = ordered ? constraint.kind !== 'serialize' : constraint.score >= 0;
-    const isOneForAll = (set: ResourceSet): boolean => (ordered ? set.orderedMembers === 'outermost' : set.sequential);
-    pairs += pairsOf(constraint.sets, isChain, isOneForAll);
+    pairs += pairsOf(constraint);
     if (pairs <= PAIRS_MAX) continue;
     const { id } = constraint;
     throw new NyxError(
@@ -46,18 +43,10 @@ function refuseManyPairs({ orders, colocations }: ConstraintsModel): void {
   }
 }
 
-/**
- * Counts the pairwise constraints that resource sets expand to, within each set and between adjacent sets. With
- * `isChain`, each member is paired only with the previous member of its set. With `isOneForAll`, only one member of
- * each set is paired with the adjacent sets.
- */
-function pairsOf(sets: readonly ResourceSet[], isChain: boolean, isOneForAll: (set: ResourceSet) => boolean): number {
-  return sets.reduce((count, set, index) => {
-    const { length } = set.resources;
-    const last = sets[index - 1];
-    const outward = (each: ResourceSet): number => (isOneForAll(each) ? 1 : each.resources.length);
-    return count + (isChain ? length : (length * length) / 2) + (last ? outward(last) * outward(set) : 0);
-  }, 0);
+function pairsOf({ kind, sets }: OrderSetConstraint): number {
+  const sizes = sets.map(({ resources }) => resources.length);
+  if (kind === 'serialize') return sizes.reduce((sum, size) => sum + size, 0) ** 2 / 2;
+  return sizes.reduce((sum, size, index) => sum + size * (sizes[index - 1] ?? 0), 0);
 }
 
 function refuseTwice(names: readonly string[], what: string): void {

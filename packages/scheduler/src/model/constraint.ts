@@ -45,34 +45,14 @@ export interface ColocationConstraint {
   readonly influence?: boolean;
 }
 
+/** One stage of an order. Its members are not ordered among themselves. */
 export interface ResourceSet {
   readonly id: string;
   readonly resources: readonly string[];
-  readonly sequential: boolean;
-  /**
-   * For ordering constraints: which members of this set the next set waits for. With `outermost`, it waits only for the
-   * last member, which itself waits for the others. With `all` (the default), it waits for every member, so the
-   * ordering also applies while the last member is stopped.
-   */
-  readonly orderedMembers?: 'outermost' | 'all';
-  /** For ordering constraints: if false, the next set waits for any one member of this set instead of all. */
+  /** If false, the next set waits for any one member of this set instead of all. */
   readonly requireAll: boolean;
-  readonly role?: ConstraintRole;
+  /** Defaults to `start`. */
   readonly action?: OrderedOperation;
-  readonly score?: number;
-  /**
-   * The direction of a sequential colocation set: `group` colocates each member with the previous one, `listed` with
-   * the next one.
-   */
-  readonly ordering?: 'group' | 'listed';
-}
-
-export interface ColocationSetConstraint {
-  readonly id: string;
-  readonly score: number;
-  readonly nodeAttribute?: string;
-  readonly influence?: boolean;
-  readonly sets: readonly ResourceSet[];
 }
 
 export type OrderedOperation = 'start' | 'stop' | 'promote' | 'demote';
@@ -92,6 +72,7 @@ export interface OrderConstraint {
   readonly requireAll?: boolean;
 }
 
+/** Orders each set after the one before it. With `serialize`, no two members of any sets act at the same time. */
 export interface OrderSetConstraint {
   readonly id: string;
   readonly kind: OrderKind;
@@ -102,6 +83,6 @@ export interface OrderSetConstraint {
 /** All constraints by kind, each in configuration order. */
 export interface ConstraintsModel {
   readonly locations: readonly LocationConstraint[];
-  readonly colocations: readonly (ColocationConstraint | ColocationSetConstraint)[];
+  readonly colocations: readonly ColocationConstraint[];
   readonly orders: readonly (OrderConstraint | OrderSetConstraint)[];
 }

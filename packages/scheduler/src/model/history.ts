@@ -68,8 +68,6 @@ export interface ResourceHistory {
   /** The ID of the primitive. For a clone instance, the base ID with or without `:N`. */
   readonly resource: string;
   readonly agent?: ResourceAgent;
-  /** The container that the resource ran in. Used only if the resource is no longer configured. */
-  readonly container?: string;
   readonly operations: readonly OperationRecord[];
   /**
    * Failures from before the resource's state on this node last became unknown. They do not determine the state. A
@@ -86,10 +84,6 @@ export interface ResourceHistory {
    * resource that was removed from the configuration cannot be probed, so it is assumed to run until it is stopped.
    */
   readonly assumedRole?: 'Started' | 'Promoted';
-  /**
-   * If set, the resource has been locked to this node by a graceful shutdown since this time (Unix time in seconds).
-   */
-  readonly shutdownLock?: number;
 }
 
 /** The number of times that one operation of a resource has failed on a node since the last cleanup. */

@@ -19,15 +19,11 @@ import type { PlanReason } from './plan-reason.ts';
  */
 export type NodePresence = 'member' | 'joining' | 'failed' | 'lost' | 'left' | 'neverSeen';
 
-export type NodeKind = 'member' | 'ping';
-
 export interface NodeModel {
   /** The node's unique ID. In Nyx this is the node number as a string; in Pacemaker it is the node's `id`. */
   readonly id: string;
   /** The node's unique name, by which the rest of the model refers to it. */
   readonly name: string;
-  /** Defaults to `member`. A `ping` node of an old Pacemaker configuration never runs resources. */
-  readonly kind?: NodeKind;
   readonly presence: NodePresence;
   /**
    * True if the node is known to run nothing except the resources in its history and in `suspected`. No other resource
@@ -47,8 +43,6 @@ export interface NodeModel {
   readonly fenceRequested?: PlanReason;
   /** If true, a failed stop on this node blocks the resource instead of causing fencing. Pacemaker has no equivalent. */
   readonly blocksOnFailedStop?: boolean;
-  /** When the node requested its shutdown, in milliseconds since the Unix epoch. Used by `shutdownLock`. */
-  readonly shutdownSinceMs?: number;
   /**
    * When the node entered the membership, if its cluster manager has not joined yet. Used by `nodePendingTimeoutMs`.
    */

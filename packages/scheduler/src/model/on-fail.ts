@@ -24,7 +24,6 @@ export const ON_FAIL_POLICIES = {
   restart: { survivesStop: false, survivesProbe: false, allowsRetry: true },
   standby: { survivesStop: true, survivesProbe: true, allowsRetry: false },
   fence: { survivesStop: false, survivesProbe: false, allowsRetry: false },
-  'restart-container': { survivesStop: false, survivesProbe: false, allowsRetry: true },
 } as const satisfies Readonly<Record<string, OnFailPolicy>>;
 
 export type OnFail = keyof typeof ON_FAIL_POLICIES;

@@ -1,6 +1,6 @@
 /** The cluster options that affect scheduling. `DEFAULT_OPTIONS` holds Pacemaker's defaults. */
 
-export type NoQuorumPolicy = 'stop' | 'freeze' | 'ignore' | 'demote' | 'fence';
+export type NoQuorumPolicy = 'stop' | 'freeze' | 'ignore' | 'demote';
 export type PlacementStrategy = 'default' | 'utilization' | 'minimal' | 'balanced';
 export type NodeHealthStrategy = 'none' | 'migrate-on-red' | 'only-green' | 'progressive' | 'custom';
 
@@ -10,7 +10,6 @@ export interface ClusterOptions {
   /** If true, resources may run on any node unless a constraint bans them (an opt-out cluster). */
   readonly symmetricCluster: boolean;
   readonly maintenanceMode: boolean;
-  readonly stopAllResources: boolean;
   /** Whether lost nodes are fenced. If false, a lost node is assumed to have shut down cleanly. */
   readonly fencingEnabled: boolean;
   readonly fencingAction: 'reboot' | 'off';
@@ -27,10 +26,6 @@ export interface ClusterOptions {
   readonly startFailureIsFatal: boolean;
   readonly stopRemovedResources: boolean;
   readonly cancelRemovedActions: boolean;
-  readonly removeAfterStop: boolean;
-  readonly enableStartupProbes: boolean;
-  readonly shutdownLock: boolean;
-  readonly shutdownLockLimitMs: number;
   readonly placementStrategy: PlacementStrategy;
   readonly nodeHealthStrategy: NodeHealthStrategy;
   readonly nodeHealthBase: number;
@@ -45,7 +40,6 @@ export const DEFAULT_OPTIONS: ClusterOptions = {
   noQuorumPolicy: 'stop',
   symmetricCluster: true,
   maintenanceMode: false,
-  stopAllResources: false,
   fencingEnabled: true,
   fencingAction: 'reboot',
   fencingTimeoutMs: 60_000,
@@ -58,10 +52,6 @@ export const DEFAULT_OPTIONS: ClusterOptions = {
   startFailureIsFatal: true,
   stopRemovedResources: true,
   cancelRemovedActions: true,
-  removeAfterStop: false,
-  enableStartupProbes: true,
-  shutdownLock: false,
-  shutdownLockLimitMs: 0,
   placementStrategy: 'default',
   nodeHealthStrategy: 'none',
   nodeHealthBase: 0,

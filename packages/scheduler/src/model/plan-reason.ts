@@ -15,10 +15,12 @@ export type PlanReason =
         | 'launch-failure';
       readonly resource: string;
     }
-  | { readonly code: 'failure' | 'failed-stop' | 'unfit'; readonly node: string }
+  | { readonly code: 'failure' | 'failed-stop' | 'unfit' | 'unfenced'; readonly node: string }
+  /** Too few of the alternatives that an order constraint names can run. */
+  | { readonly code: 'too-few'; readonly constraint: string }
   | { readonly code: 'clients-reach'; readonly resource: string; readonly node: string }
   | { readonly code: 'promoted-together'; readonly resources: readonly string[]; readonly node: string }
-  /** An earlier action forces or blocks this one. If that action has no resource, `resource` is its own name. */
+  /** An operation of `resource` forces or blocks this action. */
   | { readonly code: 'required' | 'unrunnable'; readonly resource: string; readonly task: string }
   | { readonly code: 'stopped-by-failure'; readonly resource: string; readonly task: string }
   | { readonly code: 'operation-failed'; readonly resource: string; readonly task: string; readonly node: string }

@@ -20,7 +20,6 @@ export interface ScoreContribution {
     | 'fabric-fenced'
     | 'utilization'
     | 'promotion'
-    | 'shutdown-lock'
     | 'clone-limit'
     | 'interleave'
     | 'target-role'
@@ -199,7 +198,7 @@ export interface Schedule {
   readonly summary: readonly SummaryEntry[];
   readonly nodes: readonly NodeVerdict[];
   /**
-   * When the scheduler must run again even if nothing happens, for example because a failure or shutdown lock expires.
+   * When the scheduler must run again even if nothing happens, for example because a failure expires.
    * `null` if never.
    */
   readonly recheckAtMs: number | null;

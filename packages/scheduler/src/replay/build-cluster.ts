@@ -3,7 +3,7 @@
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { PrimitiveModel, ResourceModel } from '../model/resource.ts';
 import { configuredTree, primitivesIn } from '../model/resource-tree.ts';
-import { type Cluster, type PlacementRules, primitivesOf, type Resource } from '../state/cluster.ts';
+import type { Cluster, Resource } from '../state/cluster.ts';
 import { indexFailCounts } from '../state/failures.ts';
 import { indexHistory } from '../state/history-index.ts';
 import { PLACEMENT_RULES } from '../state/placement-rules.ts';
@@ -35,13 +35,13 @@ function buildResource(cluster: Cluster, model: ResourceModel): Resource {
 }
 
 /** Returns the working state with the configuration and history applied, before any resource is assigned. */
-export function buildCluster(written: ClusterModel, placementRules: PlacementRules = PLACEMENT_RULES): Cluster {
+export function buildCluster(written: ClusterModel): Cluster {
   const model = withPresentSettings(written);
   const primitives = model.resources.flatMap(primitivesIn);
   const fenceDevices = primitives.filter((primitive) => primitive.agent.class === 'stonith');
   const cluster: Cluster = {
     model,
-    placementRules,
+    placementRules: PLACEMENT_RULES,
     nowMs: model.nowMs,
     quorate: model.quorate,
     haveFencing:
@@ -59,33 +59,15 @@ export function buildCluster(written: ClusterModel, placementRules: PlacementRul
     byId: new Map(),
     history: indexHistory(withPendingRecords(model)),
     failCounts: indexFailCounts({ model }),
-    orderings: [],
-    actions: [],
-    singletons: new Map(),
     lastFailures: [],
     recheckAtMs: nextSettingsChange(written),
     resourceCount: 0,
     scoreSteps: 0,
-    actionCount: 0,
   };
   buildNodes(cluster);
   for (const resource of model.resources) cluster.resources.push(buildResource(cluster, resource));
-  for (const resource of cluster.resources) {
-    giveInitialNodes(cluster, resource);
-    linkContainers(cluster, resource);
-  }
+  for (const resource of cluster.resources) giveInitialNodes(cluster, resource);
   judgeNodes(cluster);
   applyHistory(cluster);
   return cluster;
-}
-
-/** Links each primitive that has the meta attribute `container` with the resource that it names. */
-function linkContainers(cluster: Cluster, resource: Resource): void {
-  for (const primitive of primitivesOf(resource)) {
-    const { container: id } = primitive.meta;
-    const container = id === undefined ? undefined : cluster.byId.get(id);
-    if (!container || container === primitive) continue;
-    primitive.container = container;
-    container.contained.push(primitive);
-  }
 }

@@ -9,7 +9,6 @@ function addNode(cluster: Cluster, model: NodeModel): void {
   const node: Node = {
     id: model.id,
     name: model.name,
-    kind: model.kind ?? 'member',
     model,
     attributes: attributesOf(cluster.model, model),
     utilization: new Map(Object.entries(model.utilization ?? {})),
@@ -54,16 +53,7 @@ export function buildNodes(cluster: Cluster): void {
 
 /** Applies the membership state of each node. */
 export function judgeNodes(cluster: Cluster): void {
-  const { options } = cluster.model;
-  for (const node of cluster.nodes) {
-    judgePresence(cluster, node);
-    if (node.kind === 'ping') node.online = false;
-  }
-  if (!cluster.quorate && options.noQuorumPolicy === 'fence') {
-    for (const node of cluster.nodes) {
-      if (node.online && !node.unclean) fenceNode(cluster, node, { code: 'no-quorum' });
-    }
-  }
+  for (const node of cluster.nodes) judgePresence(cluster, node);
 }
 
 function judgePresence(cluster: Cluster, node: Node): void {
@@ -77,14 +67,14 @@ function judgePresence(cluster: Cluster, node: Node): void {
       node.online = true;
       node.pending = true;
       node.standby = true;
-      if (joinedTooLong(cluster, model)) fenceNode(cluster, node, { code: 'join-timeout' });
+      if (joinedTooLong(cluster, model)) fenceNode(node, { code: 'join-timeout' });
       break;
     case 'failed':
       node.online = true;
-      fenceNode(cluster, node, model.fenceRequested ?? { code: 'manager-lost' });
+      fenceNode(node, model.fenceRequested ?? { code: 'manager-lost' });
       break;
     case 'lost':
-      if (options.fencingEnabled) fenceNode(cluster, node, model.fenceRequested ?? { code: 'node-lost' });
+      if (options.fencingEnabled) fenceNode(node, model.fenceRequested ?? { code: 'node-lost' });
       break;
     case 'neverSeen':
       neverSeen(cluster, node);
@@ -93,7 +83,7 @@ function judgePresence(cluster: Cluster, node: Node): void {
       break;
   }
   if (model.fenceRequested !== undefined && model.presence !== 'left' && !node.unclean) {
-    fenceNode(cluster, node, model.fenceRequested);
+    fenceNode(node, model.fenceRequested);
   }
 }
 

@@ -8,6 +8,7 @@ import { INFINITY } from '../model/score.ts';
 import {
   type CloneState,
   type Cluster,
+  type Node,
   type Resource,
   type ResourceKind,
   ROLE,
@@ -34,6 +35,7 @@ export function newResource(cluster: Cluster, { id, kind, model, meta, parent }:
   const { options } = cluster.model;
   const agent = model?.agent ?? null;
   const maintenance = options.maintenanceMode || metaFlag(meta, 'maintenance', false);
+  const managed = !maintenance && !cluster.model.isObserved && metaFlag(meta, 'is-managed', true);
   const inClone = parent !== null && topOf(parent).kind === 'clone';
   cluster.resourceCount += 1;
   if (cluster.resourceCount > RESOURCES_MAX)
@@ -48,12 +50,12 @@ export function newResource(cluster: Cluster, { id, kind, model, meta, parent }:
     meta,
     parent,
     clone: null,
-    managed: !maintenance && !cluster.model.isObserved && metaFlag(meta, 'is-managed', true),
+    managed,
+    isUnmanaged: !managed,
     maintenance,
     unique: inClone ? parent.unique : kind !== 'clone',
     notify: metaFlag(meta, 'notify', false),
     critical: metaFlag(meta, 'critical', true),
-    migratable: metaFlag(meta, 'allow-migrate', false),
     fenceDevice: agent?.class === 'stonith',
     ...requirements(cluster, meta, agent?.class === 'stonith'),
     priority: metaScore(meta, 'priority', 0),
@@ -93,18 +95,12 @@ const readThreshold = (meta: MetaAttributes): number => {
 function blankState() {
   return {
     children: [] as Resource[],
-    container: null,
-    contained: [] as Resource[],
     historyName: null,
     blocked: false,
     removed: false,
     failed: false,
     stopIfFailed: false,
     failureIgnored: false,
-    startPending: false,
-    reload: false,
-    restarting: false,
-    stopUnexpected: false,
     exclusiveDiscovery: false,
     provisional: true,
     assigning: false,
@@ -112,25 +108,24 @@ function blankState() {
     nextRoleReason: null,
     lacksPartnerBy: null,
     scores: new Map(),
-    known: new Set<Resource['runningOn'][number]>(),
+    known: new Set<Node>(),
     runningOn: [],
     dangling: [],
+    received: [],
+    interrupted: new Set<Node>(),
+    findings: new Map(),
+    obsoleteFailures: new Map(),
     assignedTo: null,
     partialSource: null,
     partialTarget: null,
     pendingNode: null,
     pendingTask: null,
-    lockNode: null,
-    lockSinceMs: 0,
     promotionPriority: 0,
     promotionParts: [],
     sortScore: 0,
     locations: [],
     colocationsAsDependent: [],
     colocationsAsPrimary: [],
-    revision: 0,
-    actions: [],
-    actionsByKey: new Map(),
     failedOperations: [],
   };
 }

@@ -47,11 +47,17 @@ function targetChanged(cluster: Cluster, ends: Ends, to: OperationRecord, from: 
   );
 }
 
-const failAndRecover = (resource: Resource): void => {
+const failAndRecover = (resource: Resource, node: Node): void => {
   resource.failed = true;
   resource.stopIfFailed = true;
-  resource.migratable = false;
+  resource.interrupted.add(node);
 };
+
+/** Records that a failed migration may have left the resource active on `node`. */
+function addInterrupted(cluster: Cluster, resource: Resource, node: Node): void {
+  addRunning(cluster, resource, node);
+  resource.interrupted.add(node);
+}
 
 /** Replays a successful `migrate_to` on the source node. */
 export function replayMigrateTo(cluster: Cluster, migrating: Migrating, record: OperationRecord): void {
@@ -66,14 +72,16 @@ export function replayMigrateTo(cluster: Cluster, migrating: Migrating, record: 
   if (from && from.exitCode === 0 && from.status === 'done') {
     resource.role = ROLE.stopped;
     resource.dangling.push(node);
+    resource.received.push({ source: node, target: ends.target });
     return;
   }
   resource.role = ROLE.started;
   const target = cluster.nodeByName.get(ends.target);
   const activeOnTarget = !changedOnTarget && target?.online === true;
   if (from && from.status !== 'pending') {
-    if (activeOnTarget && target) addRunning(cluster, resource, target);
-    else failAndRecover(resource);
+    resource.interrupted.add(node);
+    if (activeOnTarget && target) addInterrupted(cluster, resource, target);
+    else failAndRecover(resource, node);
     return;
   }
   if (target?.online && isUnknownOn(cluster, ends.name, ends.target)) return;
@@ -84,7 +92,7 @@ export function replayMigrateTo(cluster: Cluster, migrating: Migrating, record: 
       resource.partialSource = source;
     }
     addRunning(cluster, resource, target);
-  } else if (!sourceChanged) failAndRecover(resource);
+  } else if (!sourceChanged) failAndRecover(resource, node);
 }
 
 /** Replays a failed `migrate_to`. The resource may be active on the source, the target or both. */
@@ -96,7 +104,7 @@ export function replayMigrateToFailure(cluster: Cluster, migrating: Migrating, r
   const from = findMigrateFrom(cluster, ends, true);
   if (!isUnknownOn(cluster, ends.name, ends.target) && !targetChanged(cluster, ends, record, from)) {
     const target = cluster.nodeByName.get(ends.target);
-    if (target?.online) addRunning(cluster, resource, target);
+    if (target?.online) addInterrupted(cluster, resource, target);
   } else if (!changedAfter(cluster, ends.name, ends.source, record, true)) {
     resource.dangling.push(node);
   }
@@ -118,7 +126,7 @@ export function replayMigrateFromFailure(cluster: Cluster, migrating: Migrating,
     foundStoppedAfter(cluster, ends.name, ends.source, reference, sameNode);
   if (!isUnknownOn(cluster, ends.name, ends.source) && !sourceChanged) {
     const source = cluster.nodeByName.get(ends.source);
-    if (source?.online) addRunning(cluster, resource, source);
+    if (source?.online) addInterrupted(cluster, resource, source);
   }
 }
 

@@ -4,17 +4,23 @@
  * `history-migration.ts` handles live migrations, and `history-apply.ts` applies the outcome to the resource.
  */
 
-import { compareRecords, hasExpired, isProbe, OCF, plainExitCode } from '../history/result.ts';
+import { changesResource, compareRecords, hasExpired, isProbe, OCF, plainExitCode } from '../history/result.ts';
 import type { OperationRecord } from '../model/history.ts';
 import type { PlanReason } from '../model/plan-reason.ts';
-import { setNextRole } from '../state/action.ts';
-import { type Cluster, isAnonymousClone, type Node, type Resource, ROLE, topOf } from '../state/cluster.ts';
+import {
+  type Cluster,
+  isAnonymousClone,
+  type Node,
+  type Resource,
+  ROLE,
+  setNextRole,
+  topOf,
+} from '../state/cluster.ts';
 import { hasOtherParameters } from '../state/digests.ts';
 import { countFailures } from '../state/failures.ts';
 import { canFence } from '../state/fencing-need.ts';
 import { allRecordsOf } from '../state/history-index.ts';
 import { ban } from '../state/node-scores.ts';
-import { clearFailCount } from '../state/obtain-action.ts';
 import { type FailureHandling, failureHandling, HANDLING, type Handling, survivesProbe } from '../state/operations.ts';
 import { recheckAfter } from '../state/recheck.ts';
 import { promotableTop } from '../state/target.ts';
@@ -32,6 +38,8 @@ export interface Replay {
   handling: Handling;
   /** A failed stop blocks the resource, even if the `handling` of another failure ranks higher. */
   isStopBlocked: boolean;
+  hasFailedStop: boolean;
+  hasFailedDemotion: boolean;
   lastFailure: OperationRecord | null;
 }
 
@@ -92,8 +100,10 @@ export function replayRecord(cluster: Cluster, replay: Replay, record: Operation
 export function replayEarlierFailure(cluster: Cluster, replay: Replay, record: OperationRecord): void {
   const { resource } = replay;
   const { role } = resource;
+  const { hasFailedDemotion } = replay;
   if (!survivesProbe(failureHandling(cluster, resource, record.operation, record.intervalMs).handling)) return;
   replayRecord(cluster, replay, record);
+  replay.hasFailedDemotion = hasFailedDemotion;
   if (role === ROLE.unknown || (replay.handling !== HANDLING.block && !replay.isStopBlocked)) resource.role = role;
 }
 
@@ -113,9 +123,6 @@ function replayPending(cluster: Cluster, { resource, node, lastFailure }: Replay
     return;
   }
   if (record.operation === 'start') {
-    // A pending start is planned again. If its node is lost and need not be fenced first, that would repeat the start on
-    // the node that has taken over.
-    if (!node.unclean || resource.needsFencing) resource.startPending = true;
     setActive(resource);
   } else if (record.operation === 'promote') {
     resource.role = ROLE.promoted;
@@ -207,7 +214,7 @@ function awaitsRecovery(cluster: Cluster, { resource, node }: Replay, record: Op
   return history !== undefined && !allRecordsOf(history).some(isLater);
 }
 
-/** True if the record has expired. Also schedules the clearing of expired fail counts. */
+/** True if the record has expired. Also notes the fail counts that have expired. */
 function checkExpiry(cluster: Cluster, { resource, node }: Replay, record: OperationRecord): boolean {
   if (record.status === 'not-installed') return false;
   const isLastFailure = record.id.endsWith('_last_failure_0');
@@ -223,7 +230,7 @@ function checkExpiry(cluster: Cluster, { resource, node }: Replay, record: Opera
       recheckAfter(cluster, record.lastChangeMs + resource.failureTimeoutMs);
   }
   if (expired && countFailures(cluster, resource, node, false).count > 0) {
-    if (unexpired === 0) clearFailCount(cluster, resource, node, { code: 'failure-expired' });
+    if (unexpired === 0) resource.obsoleteFailures.set(node, { code: 'failure-expired' });
     else expired = false;
   }
   if (!expired && isLastFailure) cluster.lastFailures.push({ resource, node, record });
@@ -243,14 +250,14 @@ function checkExpiry(cluster: Cluster, { resource, node }: Replay, record: Opera
  */
 function ranWithOtherParameters(cluster: Cluster, resource: Resource, node: Node, record: OperationRecord): boolean {
   if (record.operation !== 'start' && record.operation !== 'monitor') return false;
-  return hasOtherParameters(cluster, resource, node, record);
+  return resource.model !== null && hasOtherParameters(cluster.model, resource.model, node.attributes, record);
 }
 
-/** Clears the fail counts of resources whose parameters have changed since they failed. */
+/** Notes the fail counts of resources whose parameters have changed since they failed. */
 export function forgetChangedFailures(cluster: Cluster): void {
   for (const { resource, node, record } of cluster.lastFailures) {
     if (!node.unclean && ranWithOtherParameters(cluster, resource, node, record)) {
-      clearFailCount(cluster, resource, node, { code: 'changed-since-failure' });
+      resource.obsoleteFailures.set(node, { code: 'changed-since-failure' });
     }
   }
 }
@@ -293,6 +300,10 @@ function replayResult(cluster: Cluster, replay: Replay, record: OperationRecord,
         if (resource.role < ROLE.started) setActive(resource);
     }
   }
+  if (changesResource(record.operation) || exitCode === OCF.notRunning) {
+    replay.hasFailedStop &&= record.operation === 'demote';
+    replay.hasFailedDemotion = false;
+  }
   if (clearsFailure) clearPastFailure(replay);
 }
 
@@ -324,16 +335,10 @@ function replayFailure(cluster: Cluster, replay: Replay, entry: Entry): void {
     applyFailure(cluster, replay, entry, failure);
     return;
   }
-  const ignored =
-    failure.handling === HANDLING.ignore ||
-    (failure.handling === HANDLING.restartContainer && record.operation === 'stop');
-  if (ignored) {
+  if (failure.handling === HANDLING.ignore) {
     replayResult(cluster, replay, record, record.expectedExitCode);
     resource.failureIgnored = true;
     resource.failedOperations.push({ node, record });
-    if (failure.handling === HANDLING.restartContainer && replay.handling <= HANDLING.ignore) {
-      replay.handling = HANDLING.restartContainer;
-    }
     return;
   }
   applyFailure(cluster, replay, entry, failure);
@@ -367,6 +372,7 @@ function applyFailureToRole(cluster: Cluster, replay: Replay, entry: Entry, fail
   const { resource, node } = replay;
   switch (entry.record.operation) {
     case 'stop':
+      replay.hasFailedStop = true;
       ban(resource, node, 'failures', resource.id, { code: 'failed-stop', node: node.name });
       break;
     case 'migrate_to':
@@ -379,6 +385,7 @@ function applyFailureToRole(cluster: Cluster, replay: Replay, entry: Entry, fail
       resource.role = ROLE.promoted;
       break;
     case 'demote':
+      replay.hasFailedDemotion = entry.exitCode !== OCF.notRunning;
       if (failure.handling === HANDLING.block) {
         resource.role = ROLE.promoted;
         setNextRole(resource, ROLE.stopped, 'on-fail=block');

@@ -7,6 +7,7 @@ import type { PrimitiveModel } from '../model/resource.ts';
 import { type Cluster, isAnonymousClone, type Node, primitivesOf, type Resource, topOf } from '../state/cluster.ts';
 import { stripInstance } from '../state/names.ts';
 import { ban, firstScore, newScore } from '../state/node-scores.ts';
+import { markUnmanaged } from '../state/running.ts';
 import { createInstance, newResource } from './build-resources.ts';
 
 /** Returns the resource for a history entry, or `null` if it is not configured and the entry names no agent. */
@@ -65,7 +66,7 @@ function instanceFor(cluster: Cluster, clone: Resource, node: Node, base: string
     }
   }
   if (!found && useFree && free) found = free;
-  const universal = (clone.clone?.max ?? 0) >= cluster.nodes.filter((each) => each.kind === 'member').length;
+  const universal = (clone.clone?.max ?? 0) >= cluster.nodes.length;
   if (found && !found.needsFencing && (!node.online || node.unclean) && !universal) found = null;
   if (found) return found;
   const extra = createInstance(cluster, clone);
@@ -77,23 +78,9 @@ function instanceFor(cluster: Cluster, clone: Resource, node: Node, base: string
  * Returns the key under which a resource that is no longer configured (an orphan) is indexed. This is its ID, unless a
  * group or clone now uses that ID.
  */
-export function removedKey(cluster: Cluster, id: string): string {
+function removedKey(cluster: Cluster, id: string): string {
   const holder = cluster.byId.get(id);
   return holder && holder.kind !== 'primitive' ? `removed ${id}` : id;
-}
-
-/**
- * Links a removed resource to its container. Call it after all entries of the node are read, because the container may
- * be listed later.
- */
-export function linkRemovedContainer(cluster: Cluster, entry: ResourceHistory): void {
-  if (entry.container === undefined) return;
-  const resource = cluster.byId.get(removedKey(cluster, entry.resource));
-  if (!resource?.removed || resource.container) return;
-  const container = cluster.byId.get(entry.container);
-  if (!container) return;
-  resource.container = container;
-  container.contained.push(resource);
 }
 
 function removedResource(cluster: Cluster, node: Node, entry: ResourceHistory): Resource | null {
@@ -125,6 +112,6 @@ function removedResource(cluster: Cluster, node: Node, entry: ResourceHistory): 
   if (cluster.model.options.stopRemovedResources) {
     for (const each of resource.scores.keys()) ban(resource, each, 'other', resource.id, { code: 'removed' });
     resource.scores.set(node, resource.scores.get(node) ?? newScore(-1_000_000));
-  } else resource.managed = false;
+  } else markUnmanaged(resource);
   return resource;
 }

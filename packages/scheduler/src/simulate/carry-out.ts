@@ -64,7 +64,7 @@ function fence(model: ClusterModel, { node: target, operation }: GraphAction, fa
 function leave(model: ClusterModel, name: string | null): ClusterModel {
   if (name === null) return model;
   return withNode(withoutNodeState(model, name), name, (node) => {
-    const { fenceRequested: _request, joiningSinceMs: _joining, shutdownSinceMs: _shutdown, ...rest } = node;
+    const { fenceRequested: _request, joiningSinceMs: _joining, ...rest } = node;
     return { ...rest, presence: 'left', shutdownRequested: false };
   });
 }

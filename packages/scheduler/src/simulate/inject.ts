@@ -71,7 +71,7 @@ function injectNode(model: ClusterModel, name: string, state: InjectedNodeState)
     case 'managed':
       return withNode(model, name, (node) => ({ ...node, maintenance: state === 'maintenance' }));
     case 'shutdown':
-      return withNode(model, name, (node) => ({ ...node, shutdownRequested: true, shutdownSinceMs: model.nowMs }));
+      return withNode(model, name, (node) => ({ ...node, shutdownRequested: true }));
     case 'fence':
       return withNode(model, name, (node) => ({ ...node, fenceRequested: { code: 'fencing-requested' } }));
     default:
@@ -81,7 +81,7 @@ function injectNode(model: ClusterModel, name: string, state: InjectedNodeState)
 
 /** Returns the node without any pending join, shutdown or fencing request. */
 function present(node: NodeModel): NodeModel {
-  const { fenceRequested: _request, joiningSinceMs: _joining, shutdownSinceMs: _shutdown, ...rest } = node;
+  const { fenceRequested: _request, joiningSinceMs: _joining, ...rest } = node;
   return { ...rest, shutdownRequested: false };
 }
 

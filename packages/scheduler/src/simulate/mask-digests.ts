@@ -1,7 +1,7 @@
 /** Removes the parameter digests from a model that is passed on to other people. */
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { OperationRecord, ParameterDigests, ResourceHistory } from '../model/history.ts';
-import { run } from '../run.ts';
+import { buildCluster } from '../replay/build-cluster.ts';
 import type { Cluster } from '../state/cluster.ts';
 import { changeSince } from '../state/digests.ts';
 
@@ -14,7 +14,7 @@ const CHANGED = 'changed';
  * password is redacted. A pending reload becomes a restart.
  */
 export function withMaskedDigests(model: ClusterModel): ClusterModel {
-  const cluster = run(model);
+  const cluster = buildCluster(model);
   return { ...model, history: model.history.map((entry) => maskedHistory(cluster, entry)) };
 }
 
@@ -22,7 +22,9 @@ function maskedHistory(cluster: Cluster, entry: ResourceHistory): ResourceHistor
   const resource = cluster.byId.get(entry.resource) ?? cluster.byId.get(`${entry.resource}:0`);
   const node = cluster.nodeByName.get(entry.node);
   const mask = (record: Parameters<typeof changeSince>[3]): ParameterDigests =>
-    resource && node && changeSince(cluster, resource, node, record) !== 'none' ? { all: CHANGED } : {};
+    resource?.model && node && changeSince(cluster.model, resource.model, node.attributes, record) !== 'none'
+      ? { all: CHANGED }
+      : {};
   const masked = (record: OperationRecord) => (record.digests ? { ...record, digests: mask(record) } : record);
   const { operations, earlierFailures, startDigests } = entry;
   return {

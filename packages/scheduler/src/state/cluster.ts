@@ -1,5 +1,5 @@
 /**
- * The working state of one scheduler run: nodes, resources, actions and orderings.
+ * The working state of one scheduler run: nodes and resources.
  *
  * It is built from the cluster model (`replay/build-cluster.ts`, `history-*.ts`), is modified by the phases in `run.ts`, and
  * never escapes the run. The order of each list is significant because it breaks ties.
@@ -7,7 +7,7 @@
 
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { FailCount, OperationRecord, ResourceHistory } from '../model/history.ts';
-import type { NodeKind, NodeModel } from '../model/node.ts';
+import type { NodeModel } from '../model/node.ts';
 import type { PlanReason } from '../model/plan-reason.ts';
 import type { CloneModel, MetaAttributes, PrimitiveModel, ResourceAgent } from '../model/resource.ts';
 import { INFINITY } from '../model/score.ts';
@@ -21,7 +21,6 @@ export type RoleRank = (typeof ROLE)[keyof typeof ROLE];
 export interface Node {
   readonly id: string;
   readonly name: string;
-  readonly kind: NodeKind;
   readonly model: NodeModel;
   attributes: Map<string, string>;
   /** The remaining capacity. Assigning a resource reduces it. */
@@ -100,6 +99,15 @@ export interface CloneState {
   created: number;
 }
 
+/** The outcome of replaying one history entry. */
+export interface Finding {
+  readonly entry: ResourceHistory;
+  readonly role: RoleRank;
+  readonly recovery: 'demote' | 'stop' | null;
+  readonly hasFailedStop: boolean;
+  readonly hasFailedDemotion: boolean;
+}
+
 /** A resource of any kind in this run. `kind` gives the kind; `clone` holds the state of a clone. */
 export interface Resource {
   readonly id: string;
@@ -112,14 +120,13 @@ export interface Resource {
   parent: Resource | null;
   children: Resource[];
   clone: CloneState | null;
-  /** The container resource that this resource runs in (meta attribute `container`). */
-  container: Resource | null;
-  /** For a container: the resources that run in it. */
-  contained: Resource[];
   /** The name under which the history records this instance, if it differs from `id`. */
   historyName: string | null;
 
+  /** False if the resource is blocked, or `isUnmanaged`. */
   managed: boolean;
+  /** True if something other than a failure keeps the cluster from acting on the resource. */
+  isUnmanaged: boolean;
   blocked: boolean;
   maintenance: boolean;
   removed: boolean;
@@ -129,11 +136,6 @@ export interface Resource {
   unique: boolean;
   notify: boolean;
   critical: boolean;
-  migratable: boolean;
-  startPending: boolean;
-  reload: boolean;
-  restarting: boolean;
-  stopUnexpected: boolean;
   exclusiveDiscovery: boolean;
   fenceDevice: boolean;
   needsFencing: boolean;
@@ -161,13 +163,19 @@ export interface Resource {
   runningOn: Node[];
   /** The nodes where an unfinished live migration may have left the resource active. */
   dangling: Node[];
+  /** The live migrations that lack only the stop on their source. */
+  readonly received: { readonly source: Node; readonly target: string }[];
+  /** The ends of the live migrations that have failed. */
+  readonly interrupted: Set<Node>;
+  /** What the history of each node says about the resource. */
+  readonly findings: Map<Node, Finding>;
+  /** The nodes where the resource's failures no longer count, each with the reason. */
+  readonly obsoleteFailures: Map<Node, PlanReason>;
   assignedTo: Node | null;
   partialSource: Node | null;
   partialTarget: Node | null;
   pendingNode: Node | null;
   pendingTask: string | null;
-  lockNode: Node | null;
-  lockSinceMs: number;
 
   priority: number;
   stickiness: number;
@@ -183,83 +191,7 @@ export interface Resource {
   locations: Location[];
   colocationsAsDependent: Colocation[];
   colocationsAsPrimary: Colocation[];
-  /**
-   * For a top-level resource: a counter that increases whenever an action flag or assignment changes in it or its
-   * descendants.
-   */
-  revision: number;
-  /** The resource's actions, in creation order. Only `newAction` appends to this list. */
-  readonly actions: Action[];
-  readonly actionsByKey: Map<string, Action[]>;
   failedOperations: { readonly node: Node; readonly record: OperationRecord }[];
-}
-
-/** An ordering as stored on one of its two actions: the other action and the ordering flags. */
-export interface Relation {
-  action: Action;
-  flags: number;
-  /**
-   * The combined change counter of the ordering's two resources when evaluating the ordering last changed nothing.
-   * While the counter keeps this value, the ordering is skipped. `null` if it must be evaluated again.
-   */
-  settledAt: number | null;
-}
-
-export interface Action {
-  readonly index: number;
-  /**
-   * Identifies the operation and its resource or target, such as `web_start_0` or `stonith-node1-reboot`. Unique per
-   * node.
-   */
-  readonly key: string;
-  task: string;
-  readonly resource: Resource | null;
-  /** The node that executes the action. `null` until that is known, and for most pseudo-actions. */
-  node: Node | null;
-  readonly intervalMs: number;
-  flags: number;
-  /** The orderings with this action's predecessors (`before`) and successors (`after`). */
-  before: Relation[];
-  after: Relation[];
-  /**
-   * The action's successors as a set, for fast lookup. `orderActions` builds it once the `after` list is long; until
-   * then it is `null`.
-   */
-  successors: Set<Action> | null;
-  needs: 'nothing' | 'quorum' | 'fencing';
-  reason: PlanReason | null;
-  requiredRunnableBefore: number;
-  runnableBefore: number;
-  /**
-   * For a recurring operation, the resource role that it applies to. For fencing, the fencing action (`reboot`, `off`
-   * or `on`).
-   */
-  role: string | null;
-  notify: { readonly type: 'pre' | 'post'; readonly operation: string } | null;
-  migrateSource: Node | null;
-  migrateTarget: Node | null;
-  cancelsTask: string | null;
-  expectedExitCode: number;
-  inGraph: boolean;
-  /** True if the operation is already executing. */
-  inFlight: boolean;
-}
-
-/** One side of an ordering: an existing action, or an operation of a resource. */
-export interface OrderedEnd {
-  /** The resource of the operation or action. `null` for a cluster-level action. */
-  readonly resource: Resource | null;
-  readonly task: string | null;
-  readonly intervalMs: number;
-  readonly action: Action | null;
-}
-
-/** An ordering whose actions are looked up by resource and operation after all actions have been created. */
-export interface Ordering {
-  readonly id: string;
-  readonly first: OrderedEnd;
-  readonly then: OrderedEnd;
-  readonly flags: number;
 }
 
 /**
@@ -273,10 +205,7 @@ export interface ColocationRound {
   readonly asPrimary: readonly Colocation[];
 }
 
-/**
- * The scheduling decisions that differ between Pacemaker versions. `placement-rules.ts` has Nyx's choices. They form
- * one object so that another version's rules can be substituted when plans are compared.
- */
+/** The rules of `placement-rules.ts`. */
 export interface PlacementRules {
   /**
    * Splits the colocations of `resource` into rounds that are applied in order. A colocation that is in no round is
@@ -297,8 +226,6 @@ export interface PlacementRules {
   readonly strengthOver: (strength: number, score: number) => number;
   /** For an anti-colocation: true if `primary` should prefer a node that `dependent` avoids with the given `score`. */
   readonly attractsToAvoidedNodes: (dependent: Resource, score: number, primary: Resource) => boolean;
-  /** Whether an unrunnable probe blocks the start of additional instances of an active clone. */
-  readonly probeBlocksInstances: boolean;
   /** The role that a location rule with `role=Started` is limited to, or `null` for any role. */
   readonly roleOfStartedRule: RoleRank | null;
   /**
@@ -330,14 +257,8 @@ export interface PlacementRules {
   readonly reservableInstances: (available: number) => number;
   /** Resets an `instance` that could not stay on its node, so that it can be assigned again. */
   readonly giveUpStaying: (cluster: Cluster, instance: Resource) => void;
-  /** True if the group member `member` must stop before the preceding member `previous` starts. */
-  readonly mustStopFirst: (previous: Resource, member: Resource) => boolean;
-  /** Returns the colocations whose dependents are blocked if `resource` cannot start. */
-  readonly blockingColocations: (resource: Resource) => readonly Colocation[];
   /** Whether a stop that failed with a hard error keeps blocking its resource after the failure has expired. */
   readonly expiredStopBlocks: boolean;
-  /** Whether a resource ordered after a clone must restart when all instances of the clone restart. */
-  readonly needsSomeInstance: boolean;
 }
 
 export interface Cluster {
@@ -356,10 +277,6 @@ export interface Cluster {
   readonly byId: Map<string, Resource>;
   readonly history: ReadonlyMap<string, ReadonlyMap<string, ResourceHistory>>;
   readonly failCounts: Map<string, readonly FailCount[]>;
-  readonly orderings: Ordering[];
-  /** All actions in creation order. */
-  readonly actions: Action[];
-  readonly singletons: Map<string, Action>;
   /**
    * The failures to clear if their resource's parameters have changed since. They are checked after all history has
    * been read.
@@ -369,7 +286,6 @@ export interface Cluster {
   resourceCount: number;
   /** The number of steps taken so far to add the scores of colocated resources. Used to limit the running time. */
   scoreSteps: number;
-  actionCount: number;
 }
 
 /** Returns the resource's outermost ancestor, or the resource itself. */
@@ -379,10 +295,11 @@ export function topOf(resource: Resource): Resource {
   return top;
 }
 
-/** Records that an action flag or the assignment of the resource has changed. */
-export const noteChange = (resource: Resource): void => {
-  topOf(resource).revision += 1;
-};
+/** Sets the role that the resource should get. `why` explains a stop that is decided before the assignment. */
+export function setNextRole(resource: Resource, role: RoleRank, why: string | null = null): void {
+  resource.nextRole = role;
+  resource.nextRoleReason = why;
+}
 
 /** True if the colocation's score is INFINITY or -INFINITY. */
 export const isMandatory = (colocation: Colocation): boolean => Math.abs(colocation.score) >= INFINITY;

@@ -2,12 +2,15 @@
 import { md5 } from '@noble/hashes/legacy.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { RecentResults } from '@nyx/foundation';
+import type { ClusterModel } from '../model/cluster-model.ts';
 import type { OperationRecord, ParameterDigests } from '../model/history.ts';
+import type { PrimitiveModel } from '../model/resource.ts';
 import { holds } from '../rules/evaluate.ts';
-import type { Cluster, Node, Resource } from './cluster.ts';
 import { findOperation } from './operations.ts';
 
 export type ParameterChange = 'none' | 'restart' | 'reload';
+
+type NodeAttributes = ReadonlyMap<string, string>;
 
 const ESCAPES: Readonly<Record<string, string>> = {
   '&': '&amp;',
@@ -40,31 +43,44 @@ export function digestOf(parameters: Readonly<Record<string, string>>): string {
 }
 
 /**
- * Returns the resource's parameters on a node. Conditional parameters whose rule matches override the unconditional
- * ones.
+ * Returns the resource's parameters on the node with these `attributes`. Conditional parameters whose rule matches
+ * override the unconditional ones.
  */
-export function parametersOn(cluster: Cluster, resource: Resource, node: Node | null): Record<string, string> {
+export function parametersOn(
+  model: ClusterModel,
+  primitive: PrimitiveModel,
+  attributes: NodeAttributes | null,
+): Record<string, string> {
   const parameters: Record<string, string> = {};
   const add = (more: Readonly<Record<string, string>>): void => {
     for (const [name, value] of Object.entries(more)) if (!Object.hasOwn(parameters, name)) parameters[name] = value;
   };
-  for (const block of resource.model?.conditionalParameters ?? []) {
-    const nodeAttribute = node ? { nodeAttribute: (name: string) => node.attributes.get(name) ?? null } : {};
-    if (!holds(block.condition, { nowMs: cluster.nowMs, timeZone: cluster.model.timeZone, ...nodeAttribute })) continue;
+  for (const block of primitive.conditionalParameters ?? []) {
+    const nodeAttribute = attributes ? { nodeAttribute: (name: string) => attributes.get(name) ?? null } : {};
+    if (!holds(block.condition, { nowMs: model.nowMs, timeZone: model.timeZone, ...nodeAttribute })) continue;
     add(block.parameters);
   }
-  add(resource.model?.parameters ?? {});
+  add(primitive.parameters);
   return parameters;
 }
 
 /** Returns the parameters of an operation: the resource's parameters on the node plus the operation's own. */
-function operationParameters(cluster: Cluster, resource: Resource, node: Node, name: string, intervalMs: number) {
-  const operation = findOperation(resource, name, intervalMs);
-  const parameters: Record<string, string> = { ...parametersOn(cluster, resource, node), ...operation?.parameters };
+function operationParameters(
+  model: ClusterModel,
+  primitive: PrimitiveModel,
+  attributes: NodeAttributes,
+  name: string,
+  intervalMs: number,
+) {
+  const operation = findOperation(primitive, name, intervalMs);
+  const parameters: Record<string, string> = {
+    ...parametersOn(model, primitive, attributes),
+    ...operation?.parameters,
+  };
   for (const key of Object.keys(parameters)) if (isLeftOut(key)) delete parameters[key];
   if (intervalMs > 0) {
-    const timeout = operation?.timeoutMs ?? cluster.model.operationDefaults?.timeoutMs;
-    parameters.CRM_meta_timeout = String(timeout ?? cluster.model.options.defaultOperationTimeoutMs);
+    const timeout = operation?.timeoutMs ?? model.operationDefaults?.timeoutMs;
+    parameters.CRM_meta_timeout = String(timeout ?? model.options.defaultOperationTimeoutMs);
   }
   return parameters;
 }
@@ -74,34 +90,39 @@ const isLeftOut = (name: string): boolean => LEFT_OUT.has(name) || name.startsWi
 
 /** Returns the digests to record for a scheduled operation. */
 export function digestsFor(
-  cluster: Cluster,
-  resource: Resource,
-  node: Node,
+  model: ClusterModel,
+  primitive: PrimitiveModel,
+  attributes: NodeAttributes,
   name: string,
   intervalMs: number,
 ): ParameterDigests {
-  return { all: digestOf(operationParameters(cluster, resource, node, name, intervalMs)) };
+  return { all: digestOf(operationParameters(model, primitive, attributes, name, intervalMs)) };
 }
 
 /** True if any parameter, including private ones, has changed since the recorded operation. */
-export function hasOtherParameters(cluster: Cluster, resource: Resource, node: Node, record: OperationRecord): boolean {
+export function hasOtherParameters(
+  model: ClusterModel,
+  primitive: PrimitiveModel,
+  attributes: NodeAttributes,
+  record: OperationRecord,
+): boolean {
   const recorded = record.digests?.all;
   if (!recorded) return false;
-  return digestOf(operationParameters(cluster, resource, node, record.operation, record.intervalMs)) !== recorded;
+  return digestOf(operationParameters(model, primitive, attributes, record.operation, record.intervalMs)) !== recorded;
 }
 
 /** Returns whether the parameter changes since the recorded operation require a restart, a reload or nothing. */
 export function changeSince(
-  cluster: Cluster,
-  resource: Resource,
-  node: Node,
+  model: ClusterModel,
+  primitive: PrimitiveModel,
+  attributes: NodeAttributes,
   record: Pick<OperationRecord, 'operation' | 'intervalMs' | 'digests'>,
 ): ParameterChange {
   const recorded = record.digests;
   if (recorded?.all === undefined) return 'none';
-  const parameters = operationParameters(cluster, resource, node, record.operation, record.intervalMs);
+  const parameters = operationParameters(model, primitive, attributes, record.operation, record.intervalMs);
   if (digestOf(parameters) === recorded.all || onlyPrivateChanged(parameters, recorded)) return 'none';
-  const own = findOperation(resource, record.operation, record.intervalMs)?.parameters;
+  const own = findOperation(primitive, record.operation, record.intervalMs)?.parameters;
   // A reload cannot apply parameters that are set on the operation itself, so a change to such a one-time operation
   // needs a restart.
   if (own && record.intervalMs === 0) return 'restart';

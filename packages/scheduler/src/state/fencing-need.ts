@@ -1,11 +1,7 @@
-/**
- * Decides whether a node can be fenced, and marks the nodes that must be. `actions/fencing.ts` schedules the fencing.
- */
+/** Decides whether a node can be fenced, and marks the nodes that must be. */
 
 import type { PlanReason } from '../model/plan-reason.ts';
-import { obtainClusterAction } from './action.ts';
-import { ACTION } from './action-flags.ts';
-import type { Action, Cluster, Node } from './cluster.ts';
+import type { Cluster, Node, Resource } from './cluster.ts';
 
 /** True if this partition is both able and allowed to fence the node. */
 export function canFence(cluster: Cluster, node: Node): boolean {
@@ -15,29 +11,13 @@ export function canFence(cluster: Cluster, node: Node): boolean {
 }
 
 /** Marks the node as unclean so that it is fenced. */
-export function fenceNode(cluster: Cluster, node: Node, reason: PlanReason): void {
+export function fenceNode(node: Node, reason: PlanReason): void {
   if (node.unclean) return;
   node.unclean = true;
   node.uncleanReason = reason;
-  fenceAction(cluster, node, null, true, reason);
 }
 
-/**
- * Returns the fencing action for the node, creating it if needed. If `operation` is `null`, uses the configured fencing
- * action.
- */
-export function fenceAction(
-  cluster: Cluster,
-  node: Node,
-  operation: 'on' | 'off' | 'reboot' | null,
-  optional: boolean,
-  reason: PlanReason | null,
-): Action {
-  const wanted = operation ?? cluster.model.options.fencingAction;
-  const key = `stonith-${node.name}-${wanted}`;
-  const action = cluster.singletons.get(key) ?? obtainClusterAction(cluster, key, 'stonith', node, optional);
-  action.role = wanted;
-  if (!optional && canFence(cluster, node)) action.flags &= ~ACTION.optional;
-  if (reason !== null) action.reason ??= reason;
-  return action;
+/** Requires the fencing of a node on which the resource needs a stop that the node cannot run. */
+export function fenceIfUnreachable(resource: Resource, node: Node): void {
+  if (resource.managed && !node.online) fenceNode(node, { code: 'cannot-stop' });
 }

@@ -1,8 +1,9 @@
 /**
  * Resolves the effective settings of a resource's operation: interval, timeout, role and failure handling (`on-fail`).
  */
+import type { ClusterModel } from '../model/cluster-model.ts';
 import { isOnFail, ON_FAIL_POLICIES, type OnFail } from '../model/on-fail.ts';
-import type { OperationModel, ResourceAgent } from '../model/resource.ts';
+import type { OperationModel, PrimitiveModel, ResourceAgent } from '../model/resource.ts';
 import { holds } from '../rules/evaluate.ts';
 import { type Cluster, type Resource, ROLE, type RoleRank } from './cluster.ts';
 import { rankOf } from './meta.ts';
@@ -12,12 +13,11 @@ export const HANDLING = {
   ignore: 0,
   demote: 1,
   restart: 2,
-  restartContainer: 3,
-  ban: 4,
-  block: 5,
-  stop: 6,
-  standby: 7,
-  fence: 8,
+  ban: 3,
+  block: 4,
+  stop: 5,
+  standby: 6,
+  fence: 7,
 } as const;
 export type Handling = (typeof HANDLING)[keyof typeof HANDLING];
 
@@ -29,7 +29,6 @@ const HANDLING_OF: Readonly<Record<OnFail, Handling>> = {
   restart: HANDLING.restart,
   standby: HANDLING.standby,
   fence: HANDLING.fence,
-  'restart-container': HANDLING.restartContainer,
 };
 
 /** True if a failure that is handled this way stays in effect when the resource is probed again. */
@@ -44,9 +43,9 @@ export interface FailureHandling {
 }
 
 /** Returns the enabled operation with the given name and interval, or `null`. */
-export function findOperation(resource: Resource, name: string, intervalMs: number): OperationModel | null {
+export function findOperation(primitive: PrimitiveModel, name: string, intervalMs: number): OperationModel | null {
   return (
-    resource.model?.operations.find(
+    primitive.operations.find(
       (operation) => operation.name === name && operation.intervalMs === intervalMs && operation.enabled !== false,
     ) ?? null
   );
@@ -56,11 +55,11 @@ export function findOperation(resource: Resource, name: string, intervalMs: numb
  * Returns the configured operation. A probe that is not configured falls back to the recurring monitor with the
  * shortest interval.
  */
-export function settingsOf(resource: Resource, name: string, intervalMs: number): OperationModel | null {
-  const exact = findOperation(resource, name, intervalMs);
+export function settingsOf(primitive: PrimitiveModel, name: string, intervalMs: number): OperationModel | null {
+  const exact = findOperation(primitive, name, intervalMs);
   if (exact || name !== 'monitor' || intervalMs !== 0) return exact;
   let shortest: OperationModel | null = null;
-  for (const operation of resource.model?.operations ?? []) {
+  for (const operation of primitive.operations) {
     if (operation.name !== 'monitor' || operation.enabled === false || operation.intervalMs <= 0) continue;
     if (!shortest || operation.intervalMs < shortest.intervalMs) shortest = operation;
   }
@@ -69,7 +68,7 @@ export function settingsOf(resource: Resource, name: string, intervalMs: number)
 
 /** Returns the `on-fail` that the operation defaults give an operation of the agent. */
 export function defaultOnFail(
-  model: Cluster['model'],
+  model: ClusterModel,
   agent: ResourceAgent | undefined,
   name: string,
   intervalMs: number,
@@ -119,8 +118,7 @@ function handlingOf(cluster: Cluster, resource: Resource, name: string, interval
   const { fencingEnabled } = cluster.model.options;
   const onFail = configuredOnFail(cluster, resource, name, intervalMs);
   if (onFail === 'fence' && !fencingEnabled) return HANDLING.stop;
-  if (onFail !== undefined && onFail !== 'restart-container') return HANDLING_OF[onFail];
-  if (resource.container) return HANDLING.restartContainer;
+  if (onFail !== undefined) return HANDLING_OF[onFail];
   if (name === 'stop') return fencingEnabled ? HANDLING.fence : HANDLING.block;
   return HANDLING.restart;
 }

@@ -2,26 +2,14 @@
  * Queries the current and assigned nodes and roles of a resource of any kind, and records an assignment. The code in
  * `assign/` chooses the node.
  */
-import { clearFlag, setNextRole } from './action.ts';
-import { ACTION } from './action-flags.ts';
 import { isAvailable } from './availability.ts';
-import { type Cluster, type Node, noteChange, type Resource, ROLE, type RoleRank } from './cluster.ts';
+import { type Cluster, type Node, type Resource, ROLE, type RoleRank, setNextRole } from './cluster.ts';
 
 /**
  * Returns the node where the resource is active. If there are several, prefers the migration source, or a clean node if
  * the resource does not require fencing.
  */
 export function currentNode(resource: Resource): Node | null {
-  return activeNodes(resource).chosen;
-}
-
-export interface ActiveNodes {
-  readonly chosen: Node | null;
-  readonly all: number;
-  readonly clean: number;
-}
-
-export function activeNodes(resource: Resource): ActiveNodes {
   const nodes = activeList(resource);
   let chosen: Node | null = null;
   let clean = 0;
@@ -35,7 +23,7 @@ export function activeNodes(resource: Resource): ActiveNodes {
     }
     chosen ??= node;
   }
-  return { chosen, all: nodes.length, clean };
+  return chosen;
 }
 
 function activeList(resource: Resource): readonly Node[] {
@@ -118,30 +106,16 @@ export function placeResource(
     }
   }
   const changed = resource.assignedTo !== place;
-  if (changed) noteChange(resource);
   unplaceResource(resource);
   resource.provisional = false;
   if (!place) {
-    if (stopIfFails) stopActionsOf(resource);
+    if (stopIfFails) setNextRole(resource, ROLE.stopped);
     return changed;
   }
   resource.assignedTo = place;
   place.assignedCount += 1;
   changeCapacity(place, resource, -1);
   return changed;
-}
-
-/**
- * Updates the actions of an unassigned resource: stops become required, and starts and recurring operations become
- * unrunnable.
- */
-function stopActionsOf(resource: Resource): void {
-  setNextRole(resource, ROLE.stopped);
-  for (const action of resource.actions) {
-    if (action.task === 'stop') clearFlag(action, ACTION.optional);
-    else if (action.task === 'start') clearFlag(action, ACTION.runnable);
-    else if (action.intervalMs > 0 && action.expectedExitCode !== 7) clearFlag(action, ACTION.runnable);
-  }
 }
 
 /** Undoes the assignment of the resource and its descendants, so that they can be assigned again. */

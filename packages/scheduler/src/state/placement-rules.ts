@@ -4,7 +4,7 @@
  * cases behind them.
  */
 import { INFINITY } from '../model/score.ts';
-import { type Colocation, isMandatory, type PlacementRules, type Resource, ROLE, topOf } from './cluster.ts';
+import { type Colocation, isMandatory, type PlacementRules, type Resource, ROLE } from './cluster.ts';
 import { isPlacedInstance, unplaceResource } from './place.ts';
 
 const isOptional = (colocation: Colocation): boolean => !isMandatory(colocation);
@@ -44,8 +44,6 @@ export const PLACEMENT_RULES: PlacementRules = {
   attractsToAvoidedNodes: (dependent, score, primary) =>
     primary.stickiness < -score && countAllowedNodes(dependent) === 1,
 
-  probeBlocksInstances: true,
-
   roleOfStartedRule: null,
 
   // An anti-colocation of a clone's promoted role still allows an unpromoted instance on the primary's node. An
@@ -67,13 +65,5 @@ export const PLACEMENT_RULES: PlacementRules = {
 
   giveUpStaying: (_, instance) => unplaceResource(instance),
 
-  // An active group member must stop first if the member before it is not running, for example because that one was
-  // just inserted into the group. This applies whether or not they are managed.
-  mustStopFirst: (previous, member) => previous.runningOn.length === 0 && member.runningOn.length > 0,
-
-  blockingColocations: (resource) => topOf(resource).colocationsAsPrimary,
-
   expiredStopBlocks: false,
-
-  needsSomeInstance: true,
 };

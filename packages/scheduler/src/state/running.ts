@@ -9,7 +9,7 @@ export function addRunning(cluster: Cluster, resource: Resource, node: Node): vo
   if (resource.kind === 'primitive') {
     node.running.push(resource);
     // Maintenance mode applies only to this node. Instances of the same clone on other nodes stay managed.
-    if (node.maintenance || isPinned(cluster, resource, node)) resource.managed = false;
+    if (node.maintenance || isPinned(cluster, resource, node)) markUnmanaged(resource);
   }
   if (!resource.managed) {
     scoreNode(resource, node, INFINITY, 'other', resource.id, { code: 'unmanaged' });
@@ -22,6 +22,11 @@ export function addRunning(cluster: Cluster, resource: Resource, node: Node): vo
   }
   if (resource.kind === 'primitive' && resource.runningOn.length > 1) recoverMultiplyActive(cluster, resource);
   if (resource.parent) addRunning(cluster, resource.parent, node);
+}
+
+export function markUnmanaged(resource: Resource): void {
+  resource.managed = false;
+  resource.isUnmanaged = true;
 }
 
 const isPinned = ({ model: { pinned = [] } }: Cluster, { id, baseId }: Resource, node: Node): boolean =>

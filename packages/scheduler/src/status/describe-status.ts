@@ -21,7 +21,7 @@ import type {
 export function describeStatus(model: ClusterModel): ClusterStatus {
   const cluster = buildCluster(model);
   return {
-    nodes: cluster.nodes.filter((node) => node.kind !== 'ping').map((node) => describeNode(cluster, node)),
+    nodes: cluster.nodes.map((node) => describeNode(cluster, node)),
     resources: cluster.resources.filter(isShown).map((resource) => describe(cluster, resource)),
   };
 }
@@ -77,8 +77,7 @@ const agentOf = ({ agent }: Resource): string =>
 const ROLE_NAMES = ['Stopped', 'Stopped', 'Started', 'Unpromoted', 'Promoted'] as const;
 
 function describePrimitive(cluster: Cluster, resource: Resource): PrimitiveStatus {
-  const locked = resource.runningOn.length === 0 ? resource.lockNode : null;
-  const nodes = locked ? [locked] : resource.runningOn;
+  const nodes = resource.runningOn;
   const only = nodes.length === 1 ? (nodes[0] ?? null) : null;
   const role = resource.role === ROLE.started && promotableTop(resource) ? ROLE.unpromoted : resource.role;
   return {
@@ -91,7 +90,6 @@ function describePrimitive(cluster: Cluster, resource: Resource): PrimitiveStatu
     nodes: nodes.map((node) => node.name),
     flags: [
       ...(only && !only.online && isUnclean(cluster, only) ? ['UNCLEAN'] : []),
-      ...(locked ? ['LOCKED'] : []),
       ...targetFlags(resource),
       ...(resource.blocked ? ['blocked'] : managementFlags(resource)),
       ...(resource.failureIgnored ? ['failure ignored'] : []),

@@ -50,16 +50,3 @@ describe('an anonymous clone whose agent has changed', () => {
     expect(actionsOf(cib).filter((id) => id.includes('delete'))).toEqual(['web:0_delete_0@n1']);
   });
 });
-
-it('a clone instance restarts if any operation recorded under its instance number had different parameters', () => {
-  const restarts = (parameters: Readonly<Record<string, string>>): readonly string[] =>
-    changesOf(
-      smallCib({
-        nodes: ['n1'],
-        resources: `<clone id="webs">${WEB}</clone>`,
-        history: { n1: did('web:0', [{ ...PROBED, parameters }]) + did('web:1', [STARTED]) },
-      }),
-    );
-  expect(restarts({})).toEqual([]);
-  expect(restarts({ old: '1' })).toEqual(['Restart web:0 n1']);
-});

@@ -24,12 +24,7 @@ describe('a failure whose exit code indicates the promoted role', () => {
   });
 
   it('restarts the resource as unpromoted, even if no monitor is configured', () => {
-    expect(actionsOf(after(monitor(9, 60)))).toEqual([
-      'db:0_cancel-monitor_11000@n1',
-      'db:0_demote_0@n1',
-      'db:0_start_0@n1',
-      'db:0_stop_0@n1',
-    ]);
+    expect(actionsOf(after(monitor(9, 60)))).toEqual(['db:0_demote_0@n1', 'db:0_start_0@n1', 'db:0_stop_0@n1']);
   });
 });
 

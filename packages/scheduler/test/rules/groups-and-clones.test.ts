@@ -129,7 +129,7 @@ describe('the history of a primitive whose id now belongs to a clone', () => {
 });
 
 describe('a partially migrated resource that has since stopped on the source', () => {
-  it('is moved by stop and start', () => {
+  it('is recovered by stop and start', () => {
     const ends = 'migrate_source="n1" migrate_target="n2"';
     const cib = smallCib({
       nodes: ['n1', 'n2'],
@@ -140,7 +140,7 @@ describe('a partially migrated resource that has since stopped on the source', (
         n2: did('a', [{ operation: 'stop', secondsAgo: 9999 }]),
       },
     });
-    expect(changesOf(cib)).toEqual(['Move a n2 n1']);
+    expect(changesOf(cib)).toEqual(['Recover a n2 n1']);
   });
 });
 
@@ -155,15 +155,6 @@ describe('the shutdown of a node', () => {
     const orders = pairs(cib).filter((pair) => pair.endsWith(' shutdown@n1'));
     expect(orders).toEqual(['a_stop_0@n1 shutdown@n1']);
   });
-});
-
-it('a clone of a group with collocated=false may have several instances on one node', () => {
-  const apart = `<group id="g">${metaOf('g', { collocated: 'false' })}${dummy('a')}</group>`;
-  const cib = smallCib({
-    nodes: ['n1'],
-    resources: `<clone id="c">${metaOf('c', { 'clone-max': '2' })}${apart}</clone>`,
-  });
-  expect(changesOf(cib)).toEqual(['Start a:0 n1', 'Start a:1 n1']);
 });
 
 it('a unique clone has one instance per configured node, ignoring nodes that appear only in the status', () => {
@@ -184,15 +175,6 @@ it('a constraint on the child of a clone applies to the clone', () => {
     history: { n1: on('a'), n2: on('a') },
   });
   expect(changesOf(cib)).toEqual(['Stop a:0 n1']);
-});
-
-it('a location constraint on a group with collocated=false applies to each member', () => {
-  const cib = smallCib({
-    nodes: ['n1', 'n2'],
-    resources: `<group id="g">${metaOf('g', { collocated: 'false' })}${dummy('a')}${dummy('b')}</group>`,
-    constraints: '<rsc_location id="l" rsc="g" node="n1" score="-INFINITY"/>',
-  });
-  expect(changesOf(cib)).toEqual(['Start a n2', 'Start b n2']);
 });
 
 it('a group member does not migrate live while an earlier member is down', () => {
@@ -217,26 +199,6 @@ it('stops later members of a cloned group whose primary is stopped, even if the 
     history: { n1: did('a', [STARTED]) + did('b', [STARTED]) },
   });
   expect(changesOf(cib)).toEqual(['Stop b:0 n1']);
-});
-
-describe('a group with collocated=false', () => {
-  const cib = (score: string): string =>
-    smallCib({
-      nodes: ['n1', 'n2', 'n3'],
-      resources: `<group id="g">${metaOf('g', { collocated: 'false' })}${dummy('a')}${dummy('b')}</group>${dummy('web')}`,
-      constraints: `<rsc_location id="la" rsc="a" node="n2" score="100"/><rsc_location id="lb" rsc="b" node="n3" score="100"/>
-        <rsc_location id="lw" rsc="web" node="n3" score="1"/><rsc_colocation id="c" rsc="web" with-rsc="g" score="${score}"/>`,
-    });
-
-  it('repels an anti-colocated resource from the node of every member', () => {
-    expect(changesOf(cib('-INFINITY'))).toContain('Start web n1');
-  });
-
-  it('does not restrict a resource that is colocated with it', () => {
-    expect(changesOf(cib('INFINITY').replace('id="lw" rsc="web" node="n3"', 'id="lw" rsc="web" node="n1"'))).toContain(
-      'Start web n1',
-    );
-  });
 });
 
 it('gives the last free node to an instance on a standby node before one on a node that is shutting down', () => {

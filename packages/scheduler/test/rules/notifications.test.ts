@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { actionsOf, changesOf, did, PROBED, STARTED, smallCib } from '../small-cib.ts';
 
-it('sends no start notifications if a member of the cloned group cannot start', () => {
+it('notifies the members of a cloned group that start, even if another member does not', () => {
   const notifications = (targetRole: string): readonly string[] =>
     actionsOf(
       smallCib({
@@ -20,7 +20,7 @@ it('sends no start notifications if a member of the cloned group cannot start', 
   expect(notifications('Started')).toEqual(
     expect.arrayContaining([expect.stringMatching(/^first.*post_notify_start/)]),
   );
-  expect(notifications('Stopped')).toEqual([]);
+  expect(notifications('Stopped')).toEqual(['first:0_post_notify_start_0@n1']);
 });
 
 it('blocks a resource ordered after a notifying clone if no instance of the cloned group starts', () => {
@@ -36,7 +36,7 @@ it('blocks a resource ordered after a notifying clone if no instance of the clon
   expect(changesOf(cib)).toEqual(['Start b n1 blocked']);
 });
 
-it('sends no post-demote notification if only some group members are demoted', () => {
+it('notifies each active member of a group after a demotion', () => {
   const agent = 'class="ocf" provider="pacemaker" type="Stateful"';
   const failed = { operation: 'monitor', intervalMs: 10_000, code: 8 };
   const notifications = (history: string): readonly string[] =>
@@ -49,7 +49,7 @@ it('sends no post-demote notification if only some group members are demoted', (
         history: { n1: history },
       }),
     ).filter((action) => action.includes('post_notify_demote'));
-  expect(notifications(did('a', [PROBED], agent) + did('b', [STARTED, failed], agent))).toEqual([]);
+  expect(notifications(did('a', [PROBED], agent) + did('b', [STARTED, failed], agent)).length).toBe(1);
   expect(notifications(did('a', [STARTED, failed], agent) + did('b', [STARTED, failed], agent)).length).toBe(2);
 });
 

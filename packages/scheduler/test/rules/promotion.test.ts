@@ -72,23 +72,26 @@ it('applies a location constraint for role Unpromoted to all roles, because inst
   expect(plan({ resources: promotable('c', stateful('a')), constraints })).toEqual(['Promote a:0 Stopped Promoted n2']);
 });
 
-describe('a member in role Started in a promotable group with a failed promoted member', () => {
+describe('an unpromoted member of a promotable group with a failed promoted member', () => {
   const failed = { operation: 'promote', code: 1 };
   const history = { n1: did('a', [STARTED, failed], STATEFUL) + did('b', [STARTED], STATEFUL) };
   const resources = `<primitive id="x" class="ocf" provider="heartbeat" type="Dummy"><meta_attributes id="xm">
     <nvpair id="xt" name="target-role" value="Stopped"/></meta_attributes></primitive>
     ${promotable('c', `<group id="g">${stateful('a')}${stateful('b')}</group>`)}`;
 
-  it('is reported as becoming Unpromoted when it restarts', () => {
+  it('restarts with that member', () => {
     expect(plan({ resources, history }, ['n1'])).toEqual([
       'Recover a:0 Promoted n1 Unpromoted',
-      'Restart b:0 Started n1 Unpromoted',
+      'Restart b:0 Unpromoted n1 Unpromoted',
     ]);
   });
 
-  it('is reported without a role when it stops', () => {
+  it('stops with that member', () => {
     const constraints = '<rsc_order id="o" first="x" then="c"/>';
-    expect(plan({ resources, history, constraints }, ['n1'])).toEqual(['Stop a:0 Promoted n1', 'Stop b:0 n1']);
+    expect(plan({ resources, history, constraints }, ['n1'])).toEqual([
+      'Stop a:0 Promoted n1',
+      'Stop b:0 Unpromoted n1',
+    ]);
   });
 });
 
@@ -102,7 +105,7 @@ it('promotes the instance with the higher promotion score if the total scores ar
   expect(changesOf(cib)).toEqual(['Start a:0 n1', 'Promote a:1 Stopped Promoted n2']);
 });
 
-it('reports both roles when an instance moves from Started to Unpromoted', () => {
+it('reports both roles when an instance moves', () => {
   const started = did('a', [STARTED], STATEFUL);
   const promoted = did('b', [STARTED, { operation: 'monitor', code: 9, intervalMs: 10_000 }], STATEFUL);
   const cib = smallCib({
@@ -114,7 +117,7 @@ it('reports both roles when an instance moves from Started to Unpromoted', () =>
     constraints: '<rsc_location id="l" rsc="c" node="n1" score="-INFINITY"/>',
     history: { n1: started + promoted },
   });
-  expect(changesOf(cib)).toContain('Move a:0 Started n1 Unpromoted n2');
+  expect(changesOf(cib)).toContain('Move a:0 Unpromoted n1 Unpromoted n2');
 });
 
 it('breaks a promotion tie by the node preference of the colocation primary', () => {
@@ -174,7 +177,7 @@ describe('a chain of interleaved clones whose first clone is never promoted', ()
   });
 });
 
-it('of two unmanaged promoted instances, the one with the higher score keeps the promoted role', () => {
+it('two unmanaged promoted instances are both monitored in the role that they have', () => {
   const history = did('a', [{ operation: 'monitor', code: 8, expected: 7 }], STATEFUL);
   const cib = smallCib({
     nodes: ['n1', 'n2'],
@@ -186,5 +189,5 @@ it('of two unmanaged promoted instances, the one with the higher score keeps the
     history: { n1: history, n2: history },
     transient: { n2: { 'master-a': '100' } },
   });
-  expect(planOf(cib).graph.actions.map(({ id }) => id)).toEqual(['a:1_monitor_10000@n2']);
+  expect(planOf(cib).graph.actions.map(({ id }) => id)).toEqual(['a:0_monitor_10000@n1', 'a:1_monitor_10000@n2']);
 });

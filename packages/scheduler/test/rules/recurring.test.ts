@@ -28,8 +28,8 @@ describe('a monitor for a role that the resource no longer has', () => {
     expect(plan('Unpromoted', changed, {})).toEqual(['web_start_0@n1', 'web_stop_0@n1']);
   });
 
-  it('is not canceled if its parameters have changed', () => {
-    expect(plan('Unpromoted', {}, changed)).toEqual([]);
+  it('is canceled even if its parameters have changed', () => {
+    expect(plan('Unpromoted', {}, changed)).toEqual(['web_cancel-monitor_11000@n1']);
   });
 });
 
@@ -48,9 +48,10 @@ describe('a monitor for role Stopped', () => {
   });
 
   it('is ignored for instances of an anonymous clone', () => {
-    const history = { n1: did('web', [PROBED, STARTED, MONITORED]) };
+    const history = { n1: did('web', [PROBED, STARTED]), n2: did('web', [PROBED]) };
     const resources = `<clone id="webs">${web('Stopped')}</clone>`;
-    expect(actionsOf(smallCib({ nodes: ['n1'], resources, history }))).toEqual([]);
+    const constraints = '<rsc_location id="l" rsc="webs" node="n2" score="-INFINITY"/>';
+    expect(actionsOf(smallCib({ nodes: ['n1', 'n2'], resources, constraints, history }))).toEqual([]);
   });
 
   it('runs on the other nodes while the node of the resource is in maintenance mode', () => {
@@ -140,10 +141,9 @@ describe('a monitor whose failure has expired', () => {
     expect(plan(records, { 'master-web': '10' })).toEqual(['web:0_promote_0@n1', ...recovery]);
   });
 
-  it('is canceled if it is for role Stopped and the resource is starting', () => {
+  it('ends with the stop of the recovery if it is for role Stopped', () => {
     const history = { n1: did('web', [PROBED, { ...failed, expected: 7 }]) };
     expect(actionsOf(smallCib({ nodes: ['n1'], resources: web('Stopped'), defaults: expiring, history }))).toEqual([
-      'web_cancel-monitor_11000@n1',
       'web_start_0@n1',
       'web_stop_0@n1',
     ]);
@@ -154,11 +154,8 @@ describe('a monitor in a disabled cloned group', () => {
   const resources = `<clone id="c"><meta_attributes id="t"><nvpair id="r" name="target-role" value="Stopped"/></meta_attributes>
     <group id="g">${web('Started')}</group></clone>`;
 
-  it('is canceled if it is no longer configured', () => {
+  it('ends with the stop if it is no longer configured', () => {
     const history = { n1: did('web', [STARTED, { ...MONITORED, intervalMs: 7000 }]) };
-    expect(actionsOf(smallCib({ nodes: ['n1'], resources, history }))).toEqual([
-      'web:0_cancel-monitor_7000@n1',
-      'web:0_stop_0@n1',
-    ]);
+    expect(actionsOf(smallCib({ nodes: ['n1'], resources, history }))).toEqual(['web:0_stop_0@n1']);
   });
 });

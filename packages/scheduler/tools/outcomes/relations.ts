@@ -174,9 +174,7 @@ export class Relations {
       operation,
     });
     if (!('sets' in order)) return [stage([order.first], order.firstAction), stage([order.then], order.thenAction)];
-    return order.sets.flatMap(({ sequential, resources, action }) =>
-      sequential ? resources.map((id) => stage([id], action)) : [stage(resources, action)],
-    );
+    return order.sets.map(({ resources, action }) => stage(resources, action));
   }
 
   #areInterleaved(first: Stage, then: Stage): boolean {

@@ -219,7 +219,6 @@ function orders(constraint: ConstraintConfiguration): Constraints['orders'] {
 const setOf = (id: string, { steps, isOneEnough }: OrderedStage): ResourceSet => ({
   id,
   resources: steps.map(({ resource }) => resource),
-  sequential: false,
   requireAll: !isOneEnough,
   ...(steps[0] ? { action: steps[0].action } : {}),
 });

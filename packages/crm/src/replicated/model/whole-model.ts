@@ -279,8 +279,7 @@ function singleModel(cluster: ConfiguredState, resource: CloneConfiguration['cop
   return {
     kind: 'group',
     id: resource.id,
-    // Set explicitly. Otherwise the members would inherit a clone's `ordered`, which is meant for its instances.
-    meta: { ...metaAttributes(resource.meta), ordered: 'true', collocated: 'true' },
+    meta: metaAttributes(resource.meta),
     ...conditionalPart(resource.meta),
     members: resource.members.map((member) => primitiveModel(cluster, member)),
   };

@@ -43,7 +43,7 @@ function causesOf(lookup: PlanIndex, member: ResourceAssignment, entry: SummaryE
   if (member.currentNodes.length > 1 && !lookup.cloneOf(member.resource)) return [multipleActiveCause(lookup, member)];
   if (reason !== null) {
     const named = becauseOf(lookup, member, reason);
-    if (named.length > 0) return named;
+    if (named.length > 0) return [...whyLeaves(lookup, member, entry), ...named];
   }
   if (fromNode !== null && fromNode !== toNode) {
     if (toNode === null) return whyStopped(lookup, member, fromNode);
@@ -67,51 +67,24 @@ function causesOf(lookup: PlanIndex, member: ResourceAssignment, entry: SummaryE
   return verb === 'Start' && toNode !== null ? preferencesFor(lookup, member, toNode) : [];
 }
 
+/** A recovery or a move whose start is blocked appears as a stop, with the reason of the start. Returns that of the stop. */
+function whyLeaves(lookup: PlanIndex, member: ResourceAssignment, entry: SummaryEntry): readonly Cause[] {
+  const { verb, fromNode, blocked, reason } = entry;
+  if (verb !== 'Stop' || blocked || fromNode === null || reason?.code !== 'unrunnable') return [];
+  const banned = member.nextNode === fromNode ? [] : whyBanned(lookup, member, fromNode);
+  const failure = banned.length === 0 ? failureOn(lookup, member.resource, fromNode) : null;
+  return failure ? [failureCause(failure)] : banned;
+}
+
 /** Finds the causes of a change for which the plan records neither a reason nor a score. */
 function unrecordedCauses(lookup: PlanIndex, member: ResourceAssignment, entry: SummaryEntry): readonly Cause[] {
   const { verb, fromNode, blocked } = entry;
-  if (verb === 'Restart' && fromNode !== null) return failuresInside(lookup, member, fromNode);
   if (verb !== 'Stop' && !blocked) return [];
-  const prerequisites = absentPrerequisites(lookup, member);
-  if (fromNode === null) return prerequisites;
+  if (fromNode === null) return [];
   const banned = whyBanned(lookup, member, fromNode);
   if (lookup.verdict(fromNode)?.unclean) return lookup.model.quorate ? banned : [...banned, withoutQuorum(lookup)];
   const failure = banned.length === 0 ? failureOn(lookup, member.resource, fromNode) : null;
-  return [...(failure ? [failureCause(failure)] : banned), ...prerequisites];
-}
-
-/** An order with `symmetrical=false` lets its dependent keep running without the prerequisite, but not start again. */
-function absentPrerequisites(lookup: PlanIndex, { resource }: ResourceAssignment): readonly Cause[] {
-  return lookup.model.constraints.orders.flatMap((order) => {
-    if ('sets' in order || order.kind !== 'mandatory' || order.symmetrical !== false) return [];
-    if (order.firstAction !== 'start' || !lookup.refersTo(order.then, resource)) return [];
-    const primitives = lookup.members(order.first).map((each) => stripInstance(each.resource));
-    const absent = primitives.find((id) => plannedNodes(lookup, id).length === 0);
-    if (absent === undefined) return [];
-    const what = t`${order.first} cannot start`;
-    return [
-      plainCause(t`${orderWords(lookup, order.first, resource)}, and ${what}`, { behind: whyNowhere(lookup, absent) }),
-    ];
-  });
-}
-
-/** A resource that names another as its `container` is recovered by restarting that container. */
-function failuresInside(
-  lookup: PlanIndex,
-  { resource: container }: ResourceAssignment,
-  node: string,
-): readonly Cause[] {
-  return lookup.plan.assignment.resources.flatMap(({ resource }) => {
-    const isInside = resource !== container && lookup.setting(resource, 'container')?.value === container;
-    const failure = isInside ? failureOn(lookup, resource, node) : null;
-    return failure
-      ? [
-          plainCause(t`${resource} is recovered by restarting its container ${container}`, {
-            behind: [failureCause(failure)],
-          }),
-        ]
-      : [];
-  });
+  return failure ? [failureCause(failure)] : banned;
 }
 
 const changedParameters = ({ resource }: ResourceAssignment): Cause =>
@@ -134,7 +107,7 @@ function multipleActiveCause(lookup: PlanIndex, { resource, currentNodes }: Reso
 function followed(lookup: PlanIndex, member: ResourceAssignment, kept: readonly Cause[]): readonly Cause[] {
   if (kept.some(({ isOutscored, behind }) => !isOutscored || behind.length > 0)) return kept;
   const leaders = lookup.model.constraints.colocations.flatMap((each) =>
-    'sets' in each || each.score < INFINITY || !lookup.refersTo(each.dependent, member.resource) ? [] : [each.primary],
+    each.score < INFINITY || !lookup.refersTo(each.dependent, member.resource) ? [] : [each.primary],
   );
   const behind = mergeCauses(leaders.flatMap((primary) => whyChanged(lookup, primary)));
   return kept.map((cause) => ({ ...cause, behind }));
@@ -175,6 +148,8 @@ function becauseOf(lookup: PlanIndex, member: ResourceAssignment, reason: PlanRe
     case 'required':
     case 'unrunnable':
       return becauseOfOrder(lookup, member, reason);
+    case 'too-few':
+      return tooFewBefore(lookup, member, reason.constraint);
     case 'parameters-changed':
       return [changedParameters(member)];
     case 'no-quorum':
@@ -193,11 +168,10 @@ function becauseOfOrder(
   { code: how, resource: named, task }: Extract<PlanReason, { code: 'required' | 'unrunnable' }>,
 ): readonly Cause[] {
   if (how === 'unrunnable' && task === 'monitor') return [notProbed(lookup, named)];
-  const [, isClone, gate] = /^(clone-)?one-or-more:(.+)$/.exec(named) ?? [];
-  if (gate !== undefined) return tooFewBefore(lookup, member, gate, isClone !== undefined);
-  // If the recorded reason for the start is the resource's own stop, that tells the operator nothing. Instead, find the
-  // resource ordered before it that forced the restart.
-  const other = lookup.refersTo(named, member.resource) ? changingPredecessor(lookup, member) : named;
+  // The resource's own stop tells the operator nothing, and the previous member of its group may only pass a restart on.
+  const group = lookup.lineage(member.resource).find(({ kind }) => kind === 'group');
+  const isPassedOn = how === 'required' && group !== undefined && lookup.lineage(named).includes(group);
+  const other = isPassedOn || lookup.refersTo(named, member.resource) ? changingPredecessor(lookup, member) : named;
   if (other === undefined) return [];
   const behind = how === 'required' ? whyChanged(lookup, other) : whyNotStarted(lookup, other);
   const order = orderWords(lookup, other, member.resource);
@@ -208,13 +182,14 @@ function becauseOfOrder(
 
 /**
  * Explains why the resource is blocked by an ordering that requires a minimum number of predecessors to run, when too
- * few can. `id` names the constraint if the predecessors are clone instances, and the resource set otherwise.
+ * few can. `id` names the constraint.
  */
-function tooFewBefore(lookup: PlanIndex, member: ResourceAssignment, id: string, isClone: boolean): readonly Cause[] {
+function tooFewBefore(lookup: PlanIndex, member: ResourceAssignment, id: string): readonly Cause[] {
   const name = stripInstance(member.resource);
   return lookup.model.constraints.orders.flatMap((order) => {
-    if (isClone) {
-      if (order.id !== id || 'sets' in order) return [];
+    if (order.id !== id) return [];
+    if (!('sets' in order)) {
+      if (!lookup.refersTo(order.then, member.resource) || !lookup.cloneOf(order.first)) return [];
       const wanted = lookup.cloneOf(order.first)?.meta['clone-min'] ?? '1';
       return [
         plainCause(
@@ -224,7 +199,9 @@ function tooFewBefore(lookup: PlanIndex, member: ResourceAssignment, id: string,
         ),
       ];
     }
-    const set = 'sets' in order ? order.sets.find((each) => each.id === id) : undefined;
+    const isNext = (index: number): boolean =>
+      order.sets[index + 1]?.resources.some((each) => lookup.refersTo(each, member.resource)) === true;
+    const set = order.sets.find((each, index) => !each.requireAll && isNext(index));
     if (!set) return [];
     const behind = set.resources.flatMap((each) => whyNowhere(lookup, each));
     const words = t`${name} starts only after one of ${listed(set.resources)} (constraint ${order.id}), and none of them can start`;
@@ -445,15 +422,7 @@ export function scoreCauses(
     ];
   if (kind !== 'colocation' || source.startsWith('#')) return [];
   const [constraint] = lookup.colocations(source, member.resource);
-  if (!constraint || 'sets' in constraint) {
-    return constraint
-      ? [
-          plainCause(
-            t`constraint ${source} colocates ${stripInstance(member.resource)} with other resources (${formatScore(score)})`,
-          ),
-        ]
-      : [];
-  }
+  if (!constraint) return [];
   const { dependent, primary, primaryRole } = constraint;
   if (lookup.refersTo(dependent, member.resource)) {
     const where = plannedNodes(lookup, primary, primaryRole);

@@ -85,11 +85,10 @@ function rolesThatNeverAre(lookup: PlanIndex): readonly IneffectiveConstraint[] 
   const { locations, colocations, orders } = lookup.model.constraints;
   const named: readonly (readonly [id: string, resource: string | undefined, role: string | undefined])[] = [
     ...locations.map(({ id, resource, role }) => [id, resource, role] as const),
-    ...colocations.flatMap((each) =>
-      'sets' in each
-        ? each.sets.flatMap((set) => set.resources.map((resource) => [each.id, resource, set.role] as const))
-        : [[each.id, each.dependent, each.dependentRole] as const, [each.id, each.primary, each.primaryRole] as const],
-    ),
+    ...colocations.flatMap((each) => [
+      [each.id, each.dependent, each.dependentRole] as const,
+      [each.id, each.primary, each.primaryRole] as const,
+    ]),
     ...orders.flatMap((each) =>
       'sets' in each
         ? []

@@ -3,7 +3,7 @@
  * dependent is stopped for the same reason as its primary.
  */
 import { listed, t } from '@nyx/foundation';
-import type { ColocationConstraint, ColocationSetConstraint } from '../../model/constraint.ts';
+import type { ColocationConstraint } from '../../model/constraint.ts';
 import { addScores, formatScore, INFINITY } from '../../model/score.ts';
 import type { Candidate, ResourceAssignment, ScoreContribution } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
@@ -26,9 +26,8 @@ import {
 } from './root-causes.ts';
 import { whyUnmanaged } from './unmanaged.ts';
 
-/** Returns the names of all nodes that could run resources, online or not. */
-export const allNodes = ({ model }: PlanIndex): readonly string[] =>
-  model.nodes.filter(({ kind }) => kind !== 'ping').map(({ name }) => name);
+/** Returns the names of all nodes, online or not. */
+export const allNodes = ({ model }: PlanIndex): readonly string[] => model.nodes.map(({ name }) => name);
 
 /** Returns the causes that prevent the primitive or instance from running on the node. Empty if there are none. */
 export function whyBanned(lookup: PlanIndex, member: ResourceAssignment, node: string): readonly Cause[] {
@@ -124,7 +123,6 @@ function causeOf(
   part: ScoreContribution,
 ): readonly Cause[] {
   const { kind, source } = part;
-  const base = stripInstance(member.resource);
   switch (kind) {
     case 'location':
       return forbiddingLocation(lookup, source, member.resource, node);
@@ -146,19 +144,6 @@ function causeOf(
       return [unhealthyNodeCause(lookup, node, source)];
     case 'fabric-fenced':
       return [fabricFencedCause(node, source)];
-    case 'shutdown-lock':
-      return [
-        plainCause(
-          t`${base} may run only on ${source}, which was shut down gracefully, until that node rejoins (shutdown lock)`,
-          {
-            remedy: remedy({
-              instructions: t`bring ${source} back online`,
-              command: 'status',
-              assumption: `node ${source} up`,
-            }),
-          },
-        ),
-      ];
     case 'interleave':
     case 'other':
       return [asScored(member, node, part)];
@@ -194,34 +179,7 @@ function byColocation(lookup: PlanIndex, member: ResourceAssignment, node: strin
   const constraints = lookup.colocations(id, member.resource);
   // The constraint names another member of the group.
   if (constraints.length === 0) return besideMembers(lookup, member, node);
-  return constraints.flatMap((constraint) =>
-    'sets' in constraint ? withinSets(lookup, member, node, constraint) : besides(lookup, member, node, constraint),
-  );
-}
-
-/**
- * Explains a colocation with resource sets. A cause that bans any resource in the sets from the node is treated as
- * applying to all of them.
- */
-function withinSets(
-  lookup: PlanIndex,
-  member: ResourceAssignment,
-  node: string,
-  { id, sets, score }: ColocationSetConstraint,
-): readonly Cause[] {
-  const all = sets.flatMap(({ resources }) => resources);
-  const others = all.filter((other) => !lookup.refersTo(other, member.resource));
-  const behind = lookup.questions.ask(`${id} on ${node}`, () =>
-    mergeCauses(
-      others.flatMap((other) => lookup.members(other).slice(0, 1)).flatMap((each) => whyBanned(lookup, each, node)),
-    ),
-  );
-  const opposed = hardCauses(behind);
-  const words =
-    score < 0
-      ? t`${stripInstance(member.resource)} must not run with ${listed(others)} (constraint ${id})`
-      : t`${stripInstance(member.resource)} must run with ${listed(others)} (constraint ${id})`;
-  return [plainCause(words, { behind: opposed, isOutscored: opposed.length === 0 })];
+  return constraints.flatMap((constraint) => besides(lookup, member, node, constraint));
 }
 
 const mustRunWith = ({ id, dependent, primary, primaryRole }: ColocationConstraint): string =>
@@ -287,13 +245,6 @@ const promotionOn = (clone: string, node: string): string => `${clone} promoted 
  */
 export function whyNowhere(lookup: PlanIndex, resource: string): readonly Cause[] {
   return lookup.questions.ask(`${resource} nowhere`, () => {
-    if (lookup.model.options.stopAllResources) {
-      return [
-        plainCause(t`all resources must be stopped (stop-all-resources is true)`, {
-          remedy: remedy({ assumption: 'set cluster stop-all-resources=false' }),
-        }),
-      ];
-    }
     const absent = lookup.members(resource).filter(({ nextNode }) => nextNode === null);
     const causes = mergeCauses(
       allNodes(lookup).flatMap((node) => fewest(absent.map((member) => whyNotTaken(lookup, member, node)))),
@@ -388,7 +339,7 @@ export const isDependentBanned = ({ model }: PlanIndex, { kind, source }: ScoreC
 /** Explains which mandatory dependents of the promoted instance cannot run on the node. */
 function bannedDependents(lookup: PlanIndex, member: ResourceAssignment, node: string): readonly Cause[] {
   return lookup.model.constraints.colocations.flatMap((constraint) => {
-    if ('sets' in constraint || constraint.score < INFINITY || constraint.primaryRole !== 'Promoted') return [];
+    if (constraint.score < INFINITY || constraint.primaryRole !== 'Promoted') return [];
     const { dependent, primary } = constraint;
     const followers = lookup.members(dependent);
     const isAsked = followers.some(({ resource }) => lookup.questions.isOpen(placeOn(resource, node)));

@@ -63,7 +63,7 @@ export class PlanIndex {
    */
   colocations(id: string, resource: string): ClusterModel['constraints']['colocations'] {
     return withId(this.model.constraints.colocations, id).filter(
-      (each) => 'sets' in each || this.refersTo(each.dependent, resource) || this.refersTo(each.primary, resource),
+      (each) => this.refersTo(each.dependent, resource) || this.refersTo(each.primary, resource),
     );
   }
 

@@ -1,0 +1,88 @@
+/** Starts and cancels recurring monitors, so that each node watches the role that a slot has there at the end of the plan. */
+
+import type { Slot } from '../compile/slot.ts';
+import { OCF } from '../history/result.ts';
+import type { ClusterModel } from '../model/cluster-model.ts';
+import type { OperationRecord } from '../model/history.ts';
+import type { OperationModel, Role } from '../model/resource.ts';
+import type { ObservedNode } from '../observe/observation.ts';
+import { changeSince } from '../state/digests.ts';
+import type { SlotPlans } from './prerequisite.ts';
+import type { Situation } from './situation.ts';
+import type { SlotPlan } from './slot-plan.ts';
+import { isInService, sharedName } from './slot-state.ts';
+import { ofKind, onNode, planned, type SlotStep } from './step.ts';
+
+export function monitorSteps(situation: Situation, plans: SlotPlans): readonly SlotStep[] {
+  const nodes = [...situation.observation.nodes.values()].filter(isInService);
+  const steps = [...plans.values()].flatMap(({ state }) => ofKind(state.inFlight, 'monitor'));
+  for (const instances of Map.groupBy(plans.values(), ({ state }) => sharedName(state.slot)).values())
+    for (const node of nodes) steps.push(...monitorsOn(situation, instances, node));
+  return steps;
+}
+
+const EXIT_CODES: Readonly<Record<Role, number>> = {
+  Stopped: OCF.notRunning,
+  Started: OCF.ok,
+  Unpromoted: OCF.ok,
+  Promoted: OCF.promoted,
+};
+
+const isRecurring = ({ intervalMs, enabled }: OperationModel): boolean => intervalMs > 0 && enabled !== false;
+
+/** A monitor without a role, or with `Started`, runs wherever the slot is active and not promoted. */
+const appliesTo = ({ role: own = 'Started' }: OperationModel, role: Role): boolean =>
+  own === role || (own === 'Started' && role === 'Unpromoted');
+
+/** Returns the monitors that the slot needs on the node, given its role there at the end of the plan. */
+function wantedMonitors(slot: Slot, role: Role, node: ObservedNode): readonly OperationModel[] {
+  if (slot.control === 'maintenance' || node.isInMaintenance) return [];
+  // A stopped instance of an anonymous clone has no identity that a monitor could watch.
+  const isWatched = slot.discoverableOn.has(node.name) && !node.isShuttingDown && sharedName(slot) === slot.id;
+  if (role === 'Stopped' && !isWatched) return [];
+  return slot.primitive.operations.filter((operation) => isRecurring(operation) && appliesTo(operation, role));
+}
+
+/** Starts the monitors that the final role needs, and cancels the others. `instances` share one entry in the node's history. */
+function monitorsOn({ model }: Situation, instances: readonly SlotPlan[], node: ObservedNode): readonly SlotStep[] {
+  const { name, attributes } = node;
+  const occupant = instances.find(({ outcome }) => outcome.some((each) => each.node === name));
+  const monitored = instances.find(({ state }) => state.records.get(name)?.monitors.length);
+  const { slot, inFlight } = (occupant ?? monitored ?? (instances[0] as SlotPlan)).state;
+  const final = occupant?.outcome.find((each) => each.node === name);
+  const role = final?.role ?? 'Stopped';
+  const wanted = wantedMonitors(slot, role, node);
+  if (wanted.length === 0 && !monitored) return [];
+  // A failure that the plan does not recover stays visible. A new monitor would replace its record.
+  const isFailed = final?.isHealthy === false;
+  if (isFailed && (slot.control === 'managed' || (monitored && wanted.length > 0))) return [];
+
+  const running = monitored?.state.records.get(name)?.monitors ?? [];
+  // A change ends the monitors on its node.
+  const changes = instances.flatMap(({ changes, migration }) => onNode([...changes, ...migration], name));
+  const isCurrent = (record: OperationRecord): boolean =>
+    changes.length === 0 && changeSince(model, slot.primitive, attributes, record) === 'none';
+  const isRunning = (monitor: OperationModel): boolean =>
+    onNode(ofKind(inFlight, 'monitor'), name).some(({ intervalMs }) => intervalMs === monitor.intervalMs) ||
+    running.some((record) => isOf(record, monitor) && isCurrent(record));
+  const starts = wanted
+    .filter((monitor) => !isRunning(monitor))
+    .map(({ name: operation, intervalMs }): SlotStep => {
+      return { ...planned('monitor', slot, name), operation, intervalMs, expectedExitCode: EXIT_CODES[role] };
+    });
+  if (!monitored || ofKind(changes, 'stop').length > 0) return starts;
+  const cancels = running
+    .filter((record) => !wanted.some((monitor) => isOf(record, monitor)) && mayCancel(model, slot, record))
+    .map(({ operation, intervalMs }) => ({ ...planned('cancel', monitored.state.slot, name), operation, intervalMs }));
+  return [...cancels, ...starts];
+}
+
+const isOf = (record: OperationRecord, { name, intervalMs }: OperationModel): boolean =>
+  record.operation === name && record.intervalMs === intervalMs;
+
+function mayCancel({ options }: ClusterModel, { control, primitive }: Slot, record: OperationRecord): boolean {
+  // The cancellation would remove the only evidence that an unmanaged slot has stopped.
+  if (control !== 'managed' && record.exitCode === OCF.notRunning && record.expectedExitCode !== OCF.notRunning)
+    return false;
+  return options.cancelRemovedActions || primitive.operations.some((operation) => isOf(record, operation));
+}

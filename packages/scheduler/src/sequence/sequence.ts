@@ -1,0 +1,63 @@
+/**
+ * The last stage of the scheduler: the steps that lead from the observation to the placement, and their order.
+ * `docs/internals/scheduler/sequence.md` states its rules.
+ */
+
+import { relationsOf } from '../compile/relations.ts';
+import type { Schedule } from '../plan/schedule.ts';
+import { graphOf } from './actions.ts';
+import { cleanupSteps } from './history-cleanup.ts';
+import { monitorSteps } from './monitors.ts';
+import { nodeSteps } from './nodes.ts';
+import { notificationsOf } from './notifications.ts';
+import { orderChains } from './order-chains.ts';
+import { orderRelations } from './order-relations.ts';
+import { clonesOf, orderClone, orderSlot, stepsOf } from './order-slots.ts';
+import type { Situation } from './situation.ts';
+import { planSlots } from './slot-plans.ts';
+import { slotStates } from './slot-state.ts';
+import { summaryOf } from './summary.ts';
+import { Waits } from './waits.ts';
+
+export function sequence(situation: Situation): Pick<Schedule, 'graph' | 'summary'> {
+  const { model, slots } = situation;
+  const states = slotStates(situation);
+  const uncertain = states.filter(({ copies, probes }) => copies.length + probes.length > 0);
+  const mayBeActive = new Set(uncertain.map(({ slot }) => slot));
+  const relations = relationsOf(model.constraints, slots, {
+    isManaged: ({ control }) => control === 'managed',
+    mayBeActive: (slot) => mayBeActive.has(slot),
+  });
+
+  const plans = planSlots(situation, states, relations);
+  const others = Map.groupBy(
+    [...cleanupSteps(situation, plans), ...monitorSteps(situation, plans)],
+    ({ slot }) => slot,
+  );
+
+  const waits = new Waits();
+  const ordering = { ...situation, plans, waits };
+  for (const [slot, plan] of plans) orderSlot(waits, plan, others.get(slot) ?? []);
+  for (const [clone, members] of clonesOf(slots))
+    orderClone(
+      waits,
+      plans,
+      clone,
+      members,
+      members.flatMap((slot) => others.get(slot) ?? []),
+    );
+  orderRelations(ordering, relations);
+  orderChains(ordering, relations.dependencies);
+  const ofNodes = nodeSteps(ordering);
+  const notifications = notificationsOf(ordering);
+
+  const ofSlots = [...plans].flatMap(([slot, plan]) => [
+    ...plan.state.probes,
+    ...stepsOf(plan),
+    ...(others.get(slot) ?? []),
+  ]);
+  return {
+    graph: graphOf(situation, [...ofNodes, ...ofSlots, ...notifications], waits.all),
+    summary: summaryOf(ofNodes, plans.values()),
+  };
+}

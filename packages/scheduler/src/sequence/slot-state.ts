@@ -1,0 +1,171 @@
+/** Gathers the facts about each slot that hold whatever the plan does: its copies, its operations in flight and its probes. */
+
+import { assert } from '@nyx/foundation';
+import type { Slot } from '../compile/slot.ts';
+import { OCF } from '../history/result.ts';
+import type { ClusterModel } from '../model/cluster-model.ts';
+import type { InFlightAction } from '../model/history.ts';
+import type { Copy, Observation, ObservedNode, ObservedSlot } from '../observe/observation.ts';
+import type { Target } from '../place/placement.ts';
+import { entriesNaming } from '../replay/lookups.ts';
+import { stripInstance } from '../state/names.ts';
+import type { Situation } from './situation.ts';
+import { onNode, planned, type SlotStep } from './step.ts';
+
+export interface SlotState extends Omit<ObservedSlot, 'copies'> {
+  readonly slot: Slot;
+  readonly target: Target;
+  readonly copies: readonly ReachedCopy[];
+  /** The operations in flight, other than probes. */
+  readonly inFlight: readonly SlotStep[];
+  /** The probes that may find the slot active. The instances of an anonymous clone share them. */
+  readonly probes: readonly SlotStep[];
+  /** The joining nodes on which the slot may be active unnoticed. */
+  readonly unprobedOn: readonly string[];
+  /** The source of a completed live migration, if it still needs its stop and can run it. */
+  readonly uncleanedSource: string | null;
+}
+
+export interface ReachedCopy extends Copy {
+  /**
+   * How the cluster can end the copy.
+   *
+   * - `agent`: by a stop.
+   * - `fencing`: by the fencing of its node, which the plan contains.
+   * - `gone`: it counts as ended, because its node is absent and the slot waits for no fencing.
+   * - `joining`: not before the node's manager has joined.
+   * - `unfenceable`: not before the node can be fenced.
+   */
+  readonly reach: 'agent' | 'fencing' | 'gone' | 'joining' | 'unfenceable';
+  /** The operations that the history lists without a result, as that of a CIB can. */
+  readonly pending: readonly string[];
+  /** The operation in flight that is taking the copy down, if any. */
+  readonly ending: 'stop' | 'demote' | null;
+}
+
+function reachOf({ model, observation }: Situation, slot: Slot, copy: Copy): ReachedCopy['reach'] {
+  const node = entryOf(observation.nodes, copy.node);
+  const { contact, fencing } = node;
+  if (isLost(model, node) && (fencing === null || slot.ignoresLostNodes)) return 'gone';
+  if (fencing === null) return contact === 'online' ? 'agent' : 'joining';
+  if (fencing.isPossible) return 'fencing';
+  return contact === 'online' && !copy.hasFailedStop ? 'agent' : 'unfenceable';
+}
+
+/** A member whose manager has died is absent, but not lost: its resources are certainly still running. */
+export const isLost = (model: ClusterModel, { name, contact }: ObservedNode): boolean =>
+  contact === 'absent' && nodeModelOf(model, name)?.presence !== 'failed';
+
+export const nodeModelOf = ({ nodes }: ClusterModel, node: string) => nodes.find(({ name }) => name === node);
+
+/** True if the node runs operations, and will not be fenced. */
+export const isInService = ({ contact, fencing }: ObservedNode): boolean => contact === 'online' && fencing === null;
+
+export function entryOf<Key, Value>(map: ReadonlyMap<Key, Value>, key: Key): Value {
+  const value = map.get(key);
+  assert(value !== undefined, 'every stage must describe every slot and node');
+  return value;
+}
+
+/** Returns the name that a history has for the slot by default. The instances of an anonymous clone share one. */
+export const sharedName = ({ id, primitive, instance }: Slot): string =>
+  instance && !instance.clone.isUnique ? primitive.id : id;
+
+export const recordedName = ({ slots }: Observation, slot: Slot, node: string): string =>
+  entryOf(slots, slot.id).records.get(node)?.recordedAs ?? sharedName(slot);
+
+/** Whether a list of the model, such as `suspected`, names the slot on the node. */
+export const isListed = (list: ClusterModel['suspected'], slot: Slot, node: string): boolean =>
+  list !== undefined && [slot.id, slot.primitive.id].some((id) => onNode(entriesNaming(list, id), node).length > 0);
+
+export function slotStates(situation: Situation): readonly SlotState[] {
+  const { model, slots, observation, placement } = situation;
+  const byName = Map.groupBy(slots, sharedName);
+  const operations = Map.groupBy(model.inFlight.filter(isAwaited), ({ resource = '' }) =>
+    byName.has(resource) ? resource : stripInstance(resource),
+  );
+  const states = [...byName].flatMap(([name, instances]) => {
+    const begun = (operations.get(name) ?? [])
+      .filter(({ node }) => observation.nodes.has(node))
+      .map((action) => ({ action, step: stepInFlight(ownerOn(situation, instances, action.node), action) }));
+    const steps = distinct(begun.map(({ step }) => step));
+    const { probes, unprobedOn } = probesOf(situation, instances, steps);
+    return instances.map((slot): SlotState => {
+      const observed = entryOf(observation.slots, slot.id);
+      const running = begun.flatMap(({ action, step }) => (step.slot === slot && !action.hasEnded ? step : []));
+      const copies = observed.copies.map((copy) => ({
+        ...copy,
+        reach: reachOf(situation, slot, copy),
+        pending: pendingOn(situation, slot, copy.node),
+        ending: ENDINGS.find((kind) => onNode(running, copy.node).some((step) => step.kind === kind)) ?? null,
+      }));
+      const inFlight = steps.filter((step) => step.slot === slot && step.kind !== 'probe');
+      const source = observed.migration?.stage === 'received' && observation.nodes.get(observed.migration.source);
+      const uncleanedSource = source && isInService(source) ? source.name : null;
+      const target = entryOf(placement, slot.id);
+      return { ...observed, slot, target, copies, inFlight, probes, unprobedOn, uncleanedSource };
+    });
+  });
+  const bySlot = new Map(states.map((state) => [state.slot, state]));
+  return slots.map((slot) => entryOf(bySlot, slot));
+}
+
+const ENDINGS = ['stop', 'demote'] as const;
+
+const distinct = (steps: readonly SlotStep[]): readonly SlotStep[] => [
+  ...new Map(steps.map((step) => [`${step.kind} ${step.intervalMs} ${step.node}`, step])).values(),
+];
+
+/** Nothing in a plan waits for a notification or a cancellation that has begun. */
+const isAwaited = ({ kind }: InFlightAction): boolean => kind !== 'fence' && kind !== 'notify' && kind !== 'cancel';
+
+/** Returns the operations that the node's history lists as pending. */
+const pendingOn = ({ model, observation }: Situation, slot: Slot, node: string): readonly string[] =>
+  onNode(entriesNaming(model.history, recordedName(observation, slot, node)), node)
+    .flatMap(({ operations }) => operations)
+    .flatMap(({ status, operation }) => (status === 'pending' ? operation : []));
+
+function stepInFlight(slot: Slot, action: InFlightAction): SlotStep {
+  const { kind, node, intervalMs = 0, migrateSource: source, migrateTarget: target } = action;
+  return {
+    ...planned(kind, slot, node),
+    state: 'in-flight',
+    ...(kind === 'monitor' && { intervalMs }),
+    ...(kind === 'probe' && { expectedExitCode: OCF.notRunning }),
+    ...(source !== undefined && target !== undefined && { migration: { source, target } }),
+  };
+}
+
+/** Of the slots that share a name, returns the one that is active on the node, or else the one that is placed there. */
+export function ownerOn({ observation, placement }: Situation, instances: readonly Slot[], node: string): Slot {
+  const [first] = instances as readonly [Slot];
+  if (instances.length === 1) return first;
+  return (
+    instances.find(({ id }) => onNode(entryOf(observation.slots, id).copies, node).length > 0) ??
+    instances.find(({ id }) => entryOf(placement, id).node === node) ??
+    first
+  );
+}
+
+/** A slot is probed on each node that does not know its state, unless `discovery` forbids it and nothing started it there. */
+function probesOf(
+  situation: Situation,
+  instances: readonly Slot[],
+  inFlight: readonly SlotStep[],
+): Pick<SlotState, 'probes' | 'unprobedOn'> {
+  const { model, observation } = situation;
+  const probes = inFlight.filter(({ kind }) => kind === 'probe');
+  const unprobedOn: string[] = [];
+  const slot = instances.find(({ isRemoved }) => !isRemoved);
+  if (!slot) return { probes, unprobedOn };
+  const { knownOn } = entryOf(observation.slots, slot.id);
+  for (const { name, contact, fencing } of observation.nodes.values()) {
+    if (knownOn.has(name) || contact === 'absent' || fencing !== null || onNode(probes, name).length > 0) continue;
+    const isSearched = slot.discoverableOn.has(name) && !nodeModelOf(model, name)?.runsNothingElse;
+    if (!isSearched && !isListed(model.suspected, slot, name)) continue;
+    if (contact === 'joining') unprobedOn.push(name);
+    else
+      probes.push({ ...planned('probe', ownerOn(situation, instances, name), name), expectedExitCode: OCF.notRunning });
+  }
+  return { probes, unprobedOn };
+}

@@ -1,0 +1,333 @@
+/** Tests the rules of groups and order constraints on single plans, in states that a simulated cluster reaches only rarely. */
+import { describe, expect, it } from 'vitest';
+import {
+  type ClusterModel,
+  type ColocationConstraint,
+  type LocationConstraint,
+  type OrderConstraint,
+  type OrderedOperation,
+  type ResourceHistory,
+  type ResourceModel,
+  schedule,
+} from '../../src/index.ts';
+import { primitivesIn } from '../../src/model/resource-tree.ts';
+import { INFINITY } from '../../src/model/score.ts';
+import { dummy, member, runningOn, stoppedOn, twoNodes } from '../models.ts';
+
+const NODES = ['n1', 'n2'];
+const STOPPED = { 'target-role': 'Stopped' };
+
+const clone = (id: string, meta: Readonly<Record<string, string>> = {}): ResourceModel => ({
+  kind: 'clone',
+  id,
+  meta: { interleave: 'true', ...meta },
+  child: dummy(id),
+});
+
+const promotable = (id: string): ResourceModel => ({
+  kind: 'clone',
+  id,
+  meta: { interleave: 'true', promotable: 'true' },
+  child: {
+    ...dummy(id),
+    operations: [...dummy(id).operations, { name: 'monitor', intervalMs: 9000, role: 'Promoted' }],
+  },
+});
+
+/** Each step is written as in a configuration, such as `promote data`. */
+function order(first: string, then: string, more: Partial<OrderConstraint> = {}): OrderConstraint {
+  const [[firstId = '', firstAction = 'start'], [thenId = '', thenAction = 'start']] = [
+    first.split(' ').toReversed(),
+    then.split(' ').toReversed(),
+  ];
+  return {
+    id: `${first}, ${then}`,
+    first: firstId,
+    firstAction: firstAction as OrderedOperation,
+    then: thenId,
+    thenAction: thenAction as OrderedOperation,
+    kind: 'mandatory',
+    ...more,
+  };
+}
+
+const locate = (resource: string, node: string, score: number): LocationConstraint => ({
+  id: `${resource} on ${node}`,
+  resource,
+  node,
+  score,
+});
+const promoteOn = (resource: string, node: string): LocationConstraint => ({
+  ...locate(resource, node, 100),
+  id: `promoted ${resource} on ${node}`,
+  role: 'Promoted',
+});
+
+function promotedOn(node: string, resource: string, monitorExitCode = 8): ResourceHistory {
+  const done = { status: 'done', intervalMs: 0, exitCode: 0, expectedExitCode: 0 } as const;
+  const monitor = { intervalMs: 9000, exitCode: monitorExitCode, expectedExitCode: 8 };
+  const operations = [
+    { ...done, id: 'promote', operation: 'promote', callId: 1 },
+    { ...done, id: 'monitor', operation: 'monitor', callId: 2, ...monitor },
+  ];
+  return { node, resource, operations };
+}
+
+interface Situation {
+  readonly resources: readonly ResourceModel[];
+  /** All other instances were probed and found stopped, except on a joining node. */
+  readonly active: readonly ResourceHistory[];
+  readonly orders: readonly OrderConstraint[];
+  readonly locations?: readonly LocationConstraint[];
+  readonly colocations?: readonly Omit<ColocationConstraint, 'id'>[];
+  /** The node whose manager is absent. */
+  readonly joining?: string;
+}
+
+function modelOf({ resources, active, orders, locations = [], colocations = [], joining }: Situation): ClusterModel {
+  const stopped = NODES.filter((node) => node !== joining)
+    .flatMap((node) => resources.flatMap(primitivesIn).map(({ id }) => stoppedOn(node, id)))
+    .filter(({ node, resource }) => !active.some((each) => each.node === node && each.resource === resource));
+  const named = colocations.map((each) => ({ ...each, id: `${each.dependent} with ${each.primary}` }));
+  return twoNodes({
+    dc: 'n1',
+    nodes: NODES.map((name) => ({ ...member(name, name), presence: name === joining ? 'joining' : 'member' })),
+    resources,
+    history: [...active, ...stopped],
+    constraints: { orders, locations, colocations: named },
+  });
+}
+
+/** Returns the sorted operations that change a resource: all that are planned, and those that wait for none of them. */
+function planFor(situation: Situation): { readonly all: readonly string[]; readonly first: readonly string[] } {
+  const { actions, edges } = schedule(modelOf(situation)).graph;
+  const changes = actions.filter(({ kind }) => !['pseudo', 'monitor', 'probe'].includes(kind));
+  const waiting = new Set<string>();
+  const open = changes.map(({ id }) => id);
+  for (const id of open) {
+    for (const { then } of edges.filter(({ first, then }) => first === id && !waiting.has(then))) {
+      waiting.add(then);
+      open.push(then);
+    }
+  }
+  const names = (some: typeof changes): readonly string[] =>
+    some.map(({ kind, recordedAs, node }) => `${kind} ${recordedAs} ${node}`).toSorted();
+  return { all: names(changes), first: names(changes.filter(({ id }) => !waiting.has(id))) };
+}
+
+describe('a dependent', () => {
+  it('is not promoted while the only probe that could find its prerequisite cannot run', () => {
+    const { all } = planFor({
+      resources: [promotable('disk'), promotable('data')],
+      active: [runningOn('n1', 'data')],
+      orders: [order('promote disk', 'promote data')],
+      locations: [locate('disk', 'n1', -INFINITY), promoteOn('data', 'n1')],
+      joining: 'n2',
+    });
+    expect(all).not.toContain('promote data n1');
+  });
+
+  it('is not restarted for an instance of its prerequisite whose start is blocked', () => {
+    const { all } = planFor({
+      resources: [dummy('db', STOPPED), clone('cache'), clone('web', { interleave: 'false' })],
+      active: [runningOn('n1', 'cache'), ...NODES.map((node) => runningOn(node, 'web'))],
+      orders: [order('db', 'cache', { symmetrical: false }), order('cache', 'web')],
+    });
+    expect(all).toEqual([]);
+  });
+
+  it('is not restarted for a stop before it that cannot run', () => {
+    const { all } = planFor({
+      resources: [dummy('db', STOPPED), dummy('web')],
+      active: [runningOn('n2', 'db'), runningOn('n1', 'web'), stoppedOn('n2', 'web')],
+      orders: [order('stop db', 'stop web')],
+      joining: 'n2',
+    });
+    expect(all).toEqual([]);
+  });
+
+  it('stops although the clone with `minimum` that stops before it has no instance', () => {
+    const { all } = planFor({
+      resources: [clone('cache', { ...STOPPED, 'clone-min': '1' }), dummy('web', STOPPED)],
+      active: [runningOn('n1', 'web')],
+      orders: [order('stop cache', 'stop web')],
+    });
+    expect(all).toEqual(['stop web n1']);
+  });
+
+  it('stops before the recovery of its prerequisite, which an unmanaged member does not hold up', () => {
+    const members = [dummy('db'), dummy('queue', { 'is-managed': 'false' })];
+    const crashed = runningOn('n1', 'db').operations.map((each) =>
+      each.intervalMs > 0 ? { ...each, exitCode: 7 } : each,
+    );
+    const { all, first } = planFor({
+      resources: [
+        { kind: 'clone', id: 'base', meta: {}, child: { kind: 'group', id: 'base', meta: {}, members } },
+        dummy('web'),
+      ],
+      active: [
+        { node: 'n1', resource: 'db', operations: crashed },
+        ...['queue', 'web'].map((id) => runningOn('n1', id)),
+      ],
+      orders: [order('base', 'web')],
+      locations: [locate('base', 'n2', -INFINITY)],
+    });
+    expect(first).toEqual(['stop web n1']);
+    expect(all).toEqual(['start db n1', 'start web n2', 'stop db n1', 'stop web n1']);
+  });
+
+  const following = (cache: ResourceModel, active: readonly string[]): Situation => ({
+    resources: [cache, dummy('guest', { 'allow-migrate': 'true' })],
+    active: [...active.map((node) => runningOn(node, 'cache')), runningOn('n1', 'guest')],
+    orders: [order('cache', 'guest')],
+    locations: [locate('cache', 'n1', -INFINITY)],
+    colocations: [{ dependent: 'guest', primary: 'cache', score: INFINITY }],
+  });
+
+  it('migrates to an instance of its prerequisite that stays up', () => {
+    expect(planFor(following(clone('cache'), NODES)).first).toEqual(['migrateTo guest n1']);
+  });
+
+  it('is stopped instead of migrated if its prerequisite stops on one node and starts on another', () => {
+    expect(planFor(following(clone('cache'), ['n1']))).toEqual({
+      all: ['start cache n2', 'start guest n2', 'stop cache n1', 'stop guest n1'],
+      first: ['stop guest n1'],
+    });
+  });
+
+  it.each([
+    ['db', 'web'],
+    ['web', 'db'],
+  ])('stops first although an optional order says the opposite, with the resources %s and %s', (...ids) => {
+    const { first } = planFor({
+      resources: ids.map((id) => dummy(id, STOPPED)),
+      active: ids.map((id) => runningOn('n1', id)),
+      orders: [order('db', 'web'), order('web', 'db', { kind: 'optional' })],
+    });
+    expect(first).toEqual(['stop web n1']);
+  });
+});
+
+describe('a resource that is colocated with a clone', () => {
+  it('does not start on a node where the start of the instance is blocked', () => {
+    const { all } = planFor({
+      resources: [dummy('db', STOPPED), clone('cache'), dummy('web')],
+      active: [runningOn('n1', 'cache')],
+      orders: [order('db', 'cache', { symmetrical: false })],
+      locations: [locate('web', 'n2', 100)],
+      colocations: [{ dependent: 'web', primary: 'cache', score: INFINITY }],
+    });
+    expect(all).not.toContain('start web n2');
+  });
+
+  it('stays beside its instance although an equally good node has fewer resources', () => {
+    const { all } = planFor({
+      resources: [dummy('db'), clone('cache'), clone('web', { 'clone-max': '1', 'resource-stickiness': '0' })],
+      active: [runningOn('n2', 'db'), ...NODES.map((node) => runningOn(node, 'cache')), runningOn('n2', 'web')],
+      orders: [],
+      locations: [locate('db', 'n2', 100)],
+      colocations: [{ dependent: 'web', primary: 'cache', score: INFINITY }],
+    });
+    expect(all).toEqual([]);
+  });
+
+  it('does not flee from an instance to another node that has one too, if the separation is optional', () => {
+    const web = clone('web', { 'clone-max': '1', 'resource-stickiness': '100' });
+    const placeAfter = (node: string): string => {
+      const { all } = planFor({
+        resources: [clone('cache'), web],
+        active: [...NODES.map((each) => runningOn(each, 'cache')), runningOn(node, 'web')],
+        orders: [],
+        colocations: [{ dependent: 'web', primary: 'cache', score: -500 }],
+      });
+      return all.find((line) => line.startsWith('start web'))?.slice(-2) ?? node;
+    };
+    expect(placeAfter(placeAfter('n1'))).toBe(placeAfter('n1'));
+  });
+
+  it('does not draw a promotion to its node through the unpromoted role of another clone', () => {
+    const promoted = ['disk', 'data'];
+    const { all } = planFor({
+      resources: [...promoted.map(promotable), dummy('web', { 'resource-stickiness': '500' })],
+      active: [...promoted.flatMap((id) => [promotedOn('n1', id), runningOn('n2', id)]), runningOn('n2', 'web')],
+      orders: [],
+      locations: promoted.flatMap((id) => NODES.map((node) => promoteOn(id, node))),
+      colocations: [
+        { dependent: 'data', dependentRole: 'Promoted', primary: 'disk', primaryRole: 'Promoted', score: INFINITY },
+        { dependent: 'web', primary: 'data', primaryRole: 'Unpromoted', score: INFINITY },
+      ],
+    });
+    expect(all).toEqual([]);
+  });
+
+  it('leaves an instance that stays unpromoted, if it is separated from that role', () => {
+    const { all } = planFor({
+      resources: [dummy('db', STOPPED), promotable('data'), dummy('web')],
+      active: [...NODES.map((node) => runningOn(node, 'data')), runningOn('n1', 'web')],
+      orders: [order('db', 'promote data')],
+      locations: [promoteOn('data', 'n1')],
+      colocations: [{ dependent: 'web', primary: 'data', primaryRole: 'Unpromoted', score: -INFINITY }],
+    });
+    expect(all).toContain('stop web n1');
+  });
+});
+
+it('starts one instance of an ordered clone at a time although its last member is not started', () => {
+  const members = [dummy('db'), dummy('web', STOPPED)];
+  const child = { kind: 'group', id: 'stack', meta: {}, members } as const;
+  const { all, first } = planFor({
+    resources: [{ kind: 'clone', id: 'stack', meta: { ordered: 'true' }, child }],
+    active: [],
+    orders: [],
+  });
+  expect(all).toEqual(['start db n1', 'start db n2']);
+  expect(first).toHaveLength(1);
+});
+
+it('keeps the failed monitor of an instance that is recovered into the unpromoted role', () => {
+  const { all } = planFor({ resources: [promotable('data')], active: [promotedOn('n1', 'data', 1)], orders: [] });
+  expect(all.filter((line) => line.endsWith('n1'))).toEqual(['demote data n1', 'start data n1', 'stop data n1']);
+});
+
+describe('before a clone has been probed on a node', () => {
+  const unprobedOn = (node: string, situation: Situation): ClusterModel => {
+    const model = modelOf(situation);
+    return { ...model, history: model.history.filter((each) => each.resource !== 'disk' || each.node !== node) };
+  };
+  const stack = { resources: [clone('disk'), dummy('web')], orders: [order('disk', 'web')] };
+
+  it('its dependent does not stop for a move to that node', () => {
+    const active = [runningOn('n1', 'disk'), runningOn('n1', 'web')];
+    const { edges } = schedule(
+      unprobedOn('n2', { ...stack, active, locations: [locate('web', 'n2', INFINITY)] }),
+    ).graph;
+    expect(edges.map(({ first, then }) => `${first} < ${then}`)).toContain('disk:1_monitor_0@n2 < web_stop_0@n1');
+  });
+
+  it('its dependent there keeps running, and restarts once the probe has found no instance', () => {
+    const situation = { ...stack, active: [runningOn('n1', 'web')], locations: [locate('web', 'n1', INFINITY)] };
+    const { edges } = schedule(unprobedOn('n1', situation)).graph;
+    expect(edges).toContainEqual({ first: expect.stringMatching(/^disk:\d_monitor_0@n1$/), then: 'web_stop_0@n1' });
+    expect(planFor(situation).first).toContain('stop web n1');
+  });
+});
+
+describe('serialized live migrations', () => {
+  const model = modelOf({
+    resources: ['a', 'b'].map((id) => dummy(id, { 'allow-migrate': 'true' })),
+    active: ['a', 'b'].map((id) => runningOn('n1', id)),
+    locations: ['a', 'b'].map((id) => locate(id, 'n2', INFINITY)),
+    orders: [order('a', 'b', { kind: 'serialize' })],
+  });
+  const edgesOf = (changes: Partial<ClusterModel>): readonly string[] =>
+    schedule({ ...model, ...changes }).graph.edges.map(({ first, then }) => `${first} < ${then}`);
+
+  it('run one after the other', () => {
+    expect(edgesOf({})).toContain('a_migrate_from_0@n2 < b_migrate_to_0@n1');
+  });
+
+  it('wait for the end of one that has begun, even if it is listed later', () => {
+    const begun = { resource: 'b', node: 'n1', kind: 'migrateTo', migrateSource: 'n1', migrateTarget: 'n2' } as const;
+    expect(edgesOf({ inFlight: [begun] })).toContain('b_migrate_from_0@n2 < a_migrate_to_0@n1');
+  });
+});
