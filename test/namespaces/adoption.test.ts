@@ -216,16 +216,20 @@ describe.skipIf(!canMakeNodes || reason !== null)('the migration guide', { timeo
     expect(await post('/steps', { step: 'stop-pacemaker' })).toContain('Nyx does not manage');
   });
 
-  it('returns control to Pacemaker if the two disagree', async () => {
+  it('warns of an interface that is down, and returns control to Pacemaker if the two disagree', async () => {
     const { first, hosts } = site();
     const holder = await untilServed(site());
-    const idle = hosts.find((host) => host !== holder)?.name;
+    const idleHost = hosts.find((host) => host !== holder);
+    const idle = idleHost?.name;
     expect((await first.run(`nyxctl standby ${holder.name}`)).stderr).toContain('only observes');
     await first.must(`pcs node standby ${idle} && crm_resource --wait`);
+    await idleHost?.must('ip link set enp2s0 down');
     expect(await first.run('nyxctl adopt')).toMatchObject({
       status: 4,
+      stdout: expect.stringMatching(/address\s+cannot\s+start[^.]+enp2s0\s+is\s+administratively\s+down/),
       stderr: expect.stringMatching(/nyxctl\s+standby/),
     });
+    await idleHost?.must('ip link set enp2s0 up');
     await first.must(
       `nyxctl standby ${idle} && pcs node unstandby ${idle} && crm_resource --wait && nyxctl unstandby ${idle}`,
     );

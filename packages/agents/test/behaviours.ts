@@ -24,7 +24,7 @@ export type Step =
 
 export interface Behaviour {
   readonly title: string;
-  readonly agent: 'IPaddr2' | 'Filesystem' | 'nginx';
+  readonly agent: 'IPaddr2' | 'IPaddr' | 'IPv6addr' | 'Filesystem' | 'nginx';
   readonly parameters: Readonly<Record<string, string>>;
   readonly steps: readonly Step[];
   /** The expected exit codes of the actions, in order. */
@@ -37,6 +37,10 @@ export interface Behaviour {
    * A command that prints the host's state. After each action, its output must be the same for both implementations.
    */
   readonly look?: string;
+  /** The words that `look` must print after the last action. */
+  readonly leaves?: string;
+  /** Must match the exit reason of one of the actions. */
+  readonly reason?: RegExp;
   /**
    * Also run the actions alternately by the two implementations, to check that each can monitor and stop what the other
    * started.
@@ -46,7 +50,7 @@ export interface Behaviour {
    * True if the built-in agent must fall back to the script. In all other scenarios it must not, because they are the
    * fast path.
    */
-  readonly handsOver?: boolean;
+  readonly handsOver?: boolean | Readonly<Partial<Record<ScriptVersion, true>>>;
   /**
    * True if the scenario runs only with the built-in agent. The OCF script handles it worse, so the two are not
    * compared.
@@ -104,12 +108,6 @@ const ADDRESS_ROWS: readonly Behaviour[] = [
     exitCodes: [0],
     handsOver: true,
   }),
-  address('an interface that does not exist', {
-    parameters: { ...ON, nic: 'nowhere0' },
-    steps: FAILED_START,
-    exitCodes: [6, 7, 0],
-    handsOver: true,
-  }),
   address('an address outside the networks of this host', {
     parameters: { ip: '198.51.100.1' },
     steps: FAILED_START,
@@ -143,12 +141,6 @@ const ADDRESS_ROWS: readonly Behaviour[] = [
     steps: ['start', ...stopWithDeletion('exit 2'), 'stop'],
     exitCodes: [0, 1, 0],
   }),
-  address('an interface that is down', {
-    parameters: ON,
-    steps: [sh('ip link set service0 down'), 'monitor', 'start', 'monitor', 'stop'],
-    exitCodes: [7, 0, 0, 0],
-    handsOver: true,
-  }),
   address('an interface that goes down while it has the address', {
     parameters: ON,
     steps: ['start', sh('ip link set service0 down'), 'monitor', 'stop', 'monitor'],
@@ -165,19 +157,6 @@ const ADDRESS_ROWS: readonly Behaviour[] = [
     exitCodes: [0, 0, 7],
     handsOver: true,
   }),
-  ...['0', '1'].map((promote) =>
-    address(`a primary address with a secondary one, and promote_secondaries=${promote}`, {
-      parameters: { ...ON, ip: '203.0.113.10' },
-      steps: [
-        'start',
-        sh(`echo ${promote} | tee /proc/sys/net/ipv4/conf/all/promote_secondaries /proc/sys/net/ipv4/conf/service0/promote_secondaries
-          ip address add 203.0.113.11/24 dev service0`),
-        'stop',
-        'monitor',
-      ],
-      exitCodes: [0, 0, 7],
-    }),
-  ),
   address('an interface that loses its carrier', {
     parameters: ON,
     steps: ['start', sh('nsenter --net=$PEER ip link set peer0 down'), 'monitor', 'stop', 'monitor'],
@@ -217,6 +196,143 @@ const ADDRESS_ROWS: readonly Behaviour[] = [
     parameters: { ip: '2001:db8::77', nic: 'service0' },
     steps: FAILED_START,
     exitCodes: [1, 7, 0],
+  }),
+];
+
+/** Prints whether `service0` is up, and the addresses of the test networks on all interfaces. */
+const INTERFACES = `ip -oneline link show service0 | grep -q '[<,]UP' && echo up || echo down
+  ip -oneline address show | grep -oE '(192.0.2.|2001:db8::)[0-9]+/[0-9]+' || true`;
+const onInterface = (
+  title: string,
+  rest: Omit<Behaviour, 'title' | 'agent' | 'look'> & Partial<Pick<Behaviour, 'agent' | 'look'>>,
+): Behaviour => ({ title, agent: 'IPaddr2', look: INTERFACES, ...rest });
+
+const LINK_DOWN = 'ip link set service0 down';
+const IFDOWN = `ip address flush dev service0; ${LINK_DOWN}`;
+const IS_DOWN = /the interface service0 is administratively down/;
+const ON_IPV6 = { ip: '2001:db8::10', cidr_netmask: '64', nic: 'service0' };
+const WITHOUT_PROMOTION = 'echo 0 | tee /proc/sys/net/ipv4/conf/*/promote_secondaries';
+/** Makes the floating address the primary one of its subnet, and the host's own address a secondary one. */
+const AS_PRIMARY: readonly Step[] = [
+  sh(`${WITHOUT_PROMOTION}; ip address flush dev service0`),
+  'start',
+  sh('ip address add 192.0.2.1/24 dev service0; ip route add default via 192.0.2.77'),
+];
+const IN_NAMESPACE = 'ip -netns inner';
+
+const INTERFACE_ROWS: readonly Behaviour[] = [
+  ...(
+    [
+      ['IPaddr2', ON],
+      ['IPaddr2', { ...ON, nic: 'service0:web' }],
+      ['IPaddr2', ON_IPV6],
+      ['IPaddr', ON],
+      ['IPv6addr', { ipv6addr: '2001:db8::10/64', nic: 'service0' }],
+    ] as const
+  ).map(([agent, parameters]) =>
+    onInterface(`${agent} with ${Object.values(parameters).join(' ')} does not undo an ifdown`, {
+      agent,
+      parameters,
+      steps: [sh(IFDOWN), 'start', 'stop'],
+      exitCodes: [1, 0],
+      reason: IS_DOWN,
+      leaves: 'down',
+    }),
+  ),
+  ...['192.0.2.10', '2001:db8::10'].map((ip) =>
+    onInterface(`${ip} without an interface names the cause after an ifdown`, {
+      parameters: { ip },
+      steps: [sh(IFDOWN), 'start', 'stop'],
+      exitCodes: [1, 0],
+      reason: /no network on this host contains .* administratively down: .*service0/,
+      leaves: 'down',
+      handsOver: ip.includes(':') ? { '4.12': true } : true,
+    }),
+  ),
+  onInterface('an address without an interface starts only when the interface of its network is up again', {
+    parameters: { ip: '192.0.2.10' },
+    steps: [sh(LINK_DOWN), 'start', sh('ip link set service0 up'), 'start'],
+    exitCodes: [1, 0],
+    reason: IS_DOWN,
+    leaves: 'up 192.0.2.1/24 192.0.2.10/24',
+  }),
+  onInterface('an interface that was deleted is no configuration error', {
+    parameters: ON,
+    steps: [sh('ip link delete service0'), ...FAILED_START],
+    exitCodes: [1, 7, 0],
+    reason: /this host has no interface service0/,
+  }),
+  onInterface('an interface without a carrier is not down', {
+    parameters: ON,
+    steps: [sh('nsenter --net=$PEER ip link set peer0 down'), 'start'],
+    exitCodes: [0],
+    leaves: 'up 192.0.2.1/24 192.0.2.10/24 2001:db8::1/64',
+  }),
+  onInterface('an interface in another network namespace is judged there', {
+    parameters: { ...ON, nic: 'inner0', network_namespace: 'inner' },
+    steps: [
+      sh(`ip netns add inner; ${IN_NAMESPACE} link add inner0 type veth peer name inner1`),
+      'start',
+      sh(`${IN_NAMESPACE} link set inner0 up; ip netns exec inner sh -c '${WITHOUT_PROMOTION}'`),
+      'start',
+      sh(`${IN_NAMESPACE} address add 192.0.2.1/24 dev inner0`),
+      'stop',
+      sh('ip netns delete inner'),
+    ],
+    exitCodes: [1, 0, 0],
+    reason: /the interface inner0 is administratively down/,
+    look: `${IN_NAMESPACE} -oneline address show | grep -oE '192.0.2.[0-9]+/24' || true`,
+    leaves: '192.0.2.1/24',
+  }),
+  ...[{}, { nic: 'service0' }, { cidr_netmask: '24' }].map((more) =>
+    onInterface(`an address with ${JSON.stringify(more)} is found and removed on an interface that is down`, {
+      parameters: { ip: '192.0.2.10', ...more },
+      steps: ['start', sh(LINK_DOWN), 'monitor', 'stop', 'monitor'],
+      exitCodes: [0, 1, 0, 7],
+      reason: /service0 still has the address/,
+      leaves: 'down 192.0.2.1/24',
+      handsOver: true,
+    }),
+  ),
+  onInterface('an IPv6 address that the kernel keeps is removed from an interface that is down', {
+    parameters: { ip: '2001:DB8:0::10' },
+    steps: [sh('echo 1 >/proc/sys/net/ipv6/conf/service0/keep_addr_on_down'), 'start', sh(LINK_DOWN), 'stop'],
+    exitCodes: [0, 0],
+    leaves: 'down 192.0.2.1/24 2001:db8::1/64',
+    handsOver: { '4.12': true },
+  }),
+  onInterface('a stop leaves the copy of its address on the loopback interface', {
+    parameters: { ip: '192.0.2.10' },
+    steps: [
+      'start',
+      sh(`ip address add 192.0.2.10/32 dev lo; ${LINK_DOWN}`),
+      'stop',
+      sh('ip address flush dev lo to 192.0.2.10'),
+    ],
+    exitCodes: [0, 0],
+    leaves: 'down 192.0.2.10/32 192.0.2.1/24',
+    handsOver: true,
+  }),
+  onInterface("the stop of a primary address keeps the host's address and default route", {
+    parameters: ON,
+    steps: [...AS_PRIMARY, 'stop'],
+    exitCodes: [0, 0],
+    look: `${INTERFACES}; ip route show default`,
+    leaves: 'up 192.0.2.1/24 default via 192.0.2.77 dev service0',
+  }),
+  onInterface('the stop of a secondary address changes no setting', {
+    parameters: ON,
+    steps: [sh(WITHOUT_PROMOTION), 'start', 'stop'],
+    exitCodes: [0, 0],
+    look: 'sort -u /proc/sys/net/ipv4/conf/*/promote_secondaries',
+    leaves: '0',
+  }),
+  onInterface('a stop succeeds with a warning if promote_secondaries cannot be set', {
+    parameters: ON,
+    steps: [...AS_PRIMARY, sh('mount --bind -o ro /proc/sys /proc/sys'), 'stop', sh('umount /proc/sys')],
+    exitCodes: [0, 0],
+    reason: /promote_secondaries could not be enabled on service0/,
+    leaves: 'up',
   }),
 ];
 
@@ -633,6 +749,7 @@ const SERVER_ROWS: readonly Behaviour[] = [
  */
 export const BEHAVIOURS: Readonly<Record<string, { readonly rows: readonly Behaviour[]; readonly needs?: string }>> = {
   addresses: { rows: ADDRESS_ROWS },
+  interfaces: { rows: INTERFACE_ROWS },
   mounts: { rows: MOUNT_ROWS },
   'web servers': { rows: SERVER_ROWS },
   disks: { rows: DISK_ROWS, needs: LOOP_CONTROL },

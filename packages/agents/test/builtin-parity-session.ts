@@ -119,7 +119,7 @@ const CLEAN_UP = `while pkill -f "^(sleep 60|$NODE -e)"; do sleep 0.02; done
 
 /** Runs a scenario. `isBuiltIn` chooses the implementation for each action. */
 async function run(behaviour: Behaviour, isBuiltIn: (index: number) => boolean): Promise<object> {
-  if (behaviour.agent === 'IPaddr2') await connect();
+  if (behaviour.agent.startsWith('IP')) await connect();
   const [exitCodes, seen, reasons]: [number[], string[], string[]] = [[], [], []];
   let handsOver = false;
   for (const step of behaviour.steps) {

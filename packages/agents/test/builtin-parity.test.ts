@@ -87,7 +87,11 @@ describe.skipIf(typeof namespaces === 'string').for(LATEST_BUILDS)(
             expect.soft(withoutNumbers(seen), context).toEqual(withoutNumbers(runs.script?.seen ?? seen));
             const holder = expected[index]?.holder;
             if (holder) expect.soft(/held by (\w+)\[\d+\];/.exec(context)?.[1], context).toBe(holder);
-            if (by === 'builtIn') expect.soft(handsOver, context).toBe(expected[index]?.handsOver ?? false);
+            const { leaves, reason, handsOver: mustHandOver = false } = expected[index] ?? {};
+            if (leaves) expect.soft(seen.at(-1)?.trim().split(/\s+/).join(' '), context).toBe(leaves);
+            if (reason) expect.soft(reasons.join('; '), context).toMatch(reason);
+            const isHandedOver = typeof mustHandOver === 'boolean' ? mustHandOver : version in mustHandOver;
+            if (by === 'builtIn') expect.soft(handsOver, context).toBe(isHandedOver);
           }
         }
       },

@@ -5,6 +5,7 @@ export { linkNames, withLinkAddresses } from './document/link-names.ts';
 export { localPartOf, setsRingPort } from './document/local-part.ts';
 export type { NeededSecret } from './document/needed-secrets.ts';
 export { neededSecrets } from './document/needed-secrets.ts';
+export { type NeededInterface, neededInterfaces } from './document/node-parameters.ts';
 export type { Path } from './document/places.ts';
 export { nodesNamed } from './document/text-forms.ts';
 export { toDocument } from './document/to-document.ts';

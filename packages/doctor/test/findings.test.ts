@@ -76,6 +76,7 @@ function healthy(id: 1 | 2): Changeable<HostFacts> {
     canSwap: false,
     cyclicUnits: [],
     coupledAddresses: [],
+    downInterfaces: [],
     hasWatchdogDevice: false,
     disk: { path: '/var/lib/nyx', freeBytes: 2 ** 34 },
     missed: [],
@@ -354,6 +355,9 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   },
   'watchdog-unused': ({ alpha }) => {
     alpha.hasWatchdogDevice = true;
+  },
+  'address-interface-down': ({ beta }) => {
+    beta.downInterfaces = ['www', 'mail'].map((resource) => ({ resource, name: 'eth1' }));
   },
   'addresses-coupled': ({ beta }) => {
     beta.coupledAddresses = ['203.0.113.2', '203.0.113.3'];

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { expect } from 'vitest';
 import { CLIENT_NAME, SERVICE_ADDRESS } from '../../../tools/lab/topology.ts';
 import type { HostSite } from '../host-site.ts';
+import { untilServed } from '../installed-hosts.ts';
 import { CONFIGURATION, FENCING, untilBothJoined } from './cluster.ts';
 import { type Situation, untilNoProblem, untilProblem } from './scene.ts';
 
@@ -37,6 +38,24 @@ export const NETWORK_SITUATIONS: readonly Situation[] = [
       expect(await active.must(printed('nyxctl links'))).toMatch(/10\.77\.1.*down|down.*10\.77\.1/);
       await active.must(UNBLOCK);
       await untilNoProblem(active, /Link 1/);
+    },
+  },
+  {
+    name: 'brings up the interface of the floating address, which was down on both hosts',
+    follows: ['The interface of a floating address is down'],
+    async run({ site, active, idle, printed }) {
+      const ifdown = `ip address save dev enp2s0 scope global to 192.168.2.120/30 >/run/own-address
+        ip link set enp2s0 down; ip -4 address flush dev enp2s0`;
+      const ifup = 'ip link set enp2s0 up; ip address restore </run/own-address';
+      for (const host of [idle, active]) await host.must(ifdown);
+      await untilProblem(active, /enp2s0 is administratively down/, 'down');
+      const { stdout } = await active.run(printed('nyxctl doctor'));
+      for (const { name } of site.hosts) expect(stdout).toMatch(new RegExp(`cannot\\s+start\\s+on\\s+${name}`));
+      await idle.must(ifup);
+      await untilServed(site, idle);
+      expect(await active.must('ip -brief link show enp2s0')).not.toMatch(/[<,]UP/);
+      await active.must(ifup);
+      await untilNoProblem(active, /enp2s0/);
     },
   },
   {

@@ -7,8 +7,8 @@
  * fails the start only if `run_arping` is on, because a node that was fenced from its disk keeps running and still
  * answers for the address.
  *
- * A start is handled here only if the interface exists, is up and is not InfiniBand. A stop is handled here even if the
- * interface is down, because the script would not find the address and would leave it configured.
+ * A start is handled here only if the interface exists and is not InfiniBand. `io/address-guard.ts` handles an interface
+ * that is down, for this agent and the script alike.
  */
 
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
@@ -19,7 +19,6 @@ import {
   type BuiltinAgent,
   type BuiltinAnswer,
   type BuiltinCall,
-  type HostPrograms,
   ocfAnswer,
   UnusualHostState,
 } from './builtin-agent.ts';
@@ -29,7 +28,6 @@ import {
   hasAddress,
   isInfiniband,
   isInterface,
-  isUp,
   requireLabel,
 } from './network-place.ts';
 
@@ -102,15 +100,19 @@ async function isRunning(place: AddressPlace, { parameters, programs }: BuiltinC
   return true;
 }
 
+function requirePlace(parameters: BuiltinCall['parameters']): AddressPlace {
+  const place = addressPlace(parameters);
+  if (place === null) throw new UnusualHostState(`no network on this host contains ${parameters.ip}`);
+  return place;
+}
+
 async function start(call: BuiltinCall): Promise<BuiltinAnswer> {
   const { parameters, programs } = call;
-  const { nic = '', ip = '' } = parameters;
+  const { nic = '' } = parameters;
   if (nic !== '' && !isInterface(nic)) throw new UnusualHostState(`this host has no interface ${nic}`);
-  const place = addressPlace(parameters);
-  if (place === null) throw new UnusualHostState(`no network on this host contains ${ip}`);
+  const place = requirePlace(parameters);
   if (await isRunning(place, call)) return SUCCESS;
   const { address, interfaceName } = place;
-  if (!isUp(interfaceName)) throw new UnusualHostState(`the interface ${interfaceName} is down`);
   if (isInfiniband(interfaceName)) throw new UnusualHostState(`${interfaceName} is an InfiniBand interface`);
   const yields = address.includes(':') || isOn(parameters.run_arping);
   // Do these steps before adding the IP address, because they can trigger a fallback to the OCF script. The script
@@ -132,27 +134,9 @@ async function stop({ parameters, programs }: BuiltinCall): Promise<BuiltinAnswe
   // Kill running announcements first. They would keep directing neighbors to this host after the address has moved.
   for (const { pid } of programs.groupProcesses()) sendSignal(pid, 'SIGKILL');
   await programs.killBackground();
-  const { ip = '' } = parameters;
-  const place = addressPlace(parameters);
-  if (place !== null) return (await hasAddress(place, programs)) ? remove(place, programs) : SUCCESS;
-  // There is no route for the address, for example because the interface is down. Remove the address anyway, or it
-  // would return when the interface comes up.
-  const shown = await programs.run('ip', '-oneline', 'address', 'show', 'to', ip);
-  for (const [, on = '', , cidr = ''] of shown.stdout.split('\n').map((line) => line.split(/\s+/))) {
-    if (on === '' || (parameters.nic && parameters.nic !== on)) continue;
-    const removed = await remove(
-      { address: ip, interfaceName: on, prefixLength: Number(cidr.split('/')[1]) },
-      programs,
-    );
-    if (removed !== SUCCESS) return removed;
-  }
-  return SUCCESS;
-}
-
-async function remove(
-  { address, interfaceName, prefixLength }: AddressPlace,
-  programs: HostPrograms,
-): Promise<BuiltinAnswer> {
+  const place = requirePlace(parameters);
+  if (!(await hasAddress(place, programs))) return SUCCESS;
+  const { address, interfaceName, prefixLength } = place;
   const what = [`${address}/${prefixLength}`, 'dev', interfaceName];
   const { exitCode, errorLine } = await programs.run('ip', 'address', 'delete', ...what);
   return exitCode === 0 ? SUCCESS : ocfAnswer(OCF_EXIT.genericError, errorLine);

@@ -34,6 +34,11 @@ const bitsOf = (digits: string, length: number): string =>
     .join('')
     .slice(0, length);
 
+/** True if the two valid addresses have the same family, and the same first `prefixLength` bits. */
+export const isSameNetwork = (one: string, other: string, prefixLength: number): boolean =>
+  one.includes(':') === other.includes(':') &&
+  bitsOf(addressDigits(one), prefixLength) === bitsOf(addressDigits(other), prefixLength);
+
 /** Reverses the byte order: `/proc/net/route` prints IPv4 addresses in little-endian order. */
 const reversed = (digits: string): string => (digits.match(/../g) ?? []).toReversed().join('');
 

@@ -5,8 +5,8 @@
  * interface, and without `promote_secondaries` also with the first address of their subnet. The stop has then reached
  * its goal, and must not get the node fenced.
  */
-import { isIP } from 'node:net';
 import type { OperationRequest } from '../contract.ts';
+import { managedAddress } from '../core/managed-address.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import type { ResourceAgentClass } from './agent-class.ts';
 import type { AgentProcessContext } from './agent-process.ts';
@@ -18,9 +18,11 @@ type AgentParameters = OperationRequest['parameters'];
 /** The arguments with which `ip` lists what a resource has added, or `null` if its parameters leave that uncertain. */
 type Listing = readonly string[] | null;
 
-function addressListing(written = ''): Listing {
-  const [address = ''] = written.split('/', 1);
-  return isIP(address) === 0 ? null : ['address', 'show', 'to', address];
+function addressListing(request: OperationRequest): Listing {
+  const managed = managedAddress(request);
+  if (managed === null) return null;
+  const { address, namespace } = managed;
+  return [...(namespace === null ? [] : ['-netns', namespace]), 'address', 'show', 'to', address];
 }
 
 function routeListing({ destination = '', family, device, gateway }: AgentParameters): Listing {
@@ -30,13 +32,8 @@ function routeListing({ destination = '', family, device, gateway }: AgentParame
   return [isIpv6 ? '-6' : '-4', 'route', 'show', 'table', 'all', 'exact', destination, ...way];
 }
 
-const LISTINGS: Readonly<Record<string, (parameters: AgentParameters) => Listing>> = {
-  'ocf:heartbeat:IPaddr2': ({ ip, unique_clone_address: isComputed = '', network_namespace: namespace }) =>
-    /^(?:|false|no|off|0)$/i.test(isComputed) && !namespace ? addressListing(ip) : null,
-  'ocf:heartbeat:IPaddr': ({ ip }) => addressListing(ip),
-  'ocf:heartbeat:IPv6addr': ({ ipv6addr }) => addressListing(ipv6addr),
-  'ocf:heartbeat:Route': routeListing,
-};
+const listingOf = (request: OperationRequest): Listing =>
+  request.agent === 'ocf:heartbeat:Route' ? routeListing(request.parameters) : addressListing(request);
 
 /** True only if the kernel lists nothing, or does not have the interface. */
 const isGone = (listing: readonly string[], commands: HostCommands): Promise<boolean> =>
@@ -52,7 +49,7 @@ export const verifyingNetwork = (
   { groups, surroundings }: { readonly groups: GroupProcesses; readonly surroundings: AgentProcessContext },
 ): ResourceAgentClass => ({
   run(request) {
-    const listing = request.action === 'stop' && LISTINGS[request.agent]?.(request.parameters);
+    const listing = request.action === 'stop' && listingOf(request);
     if (!listing) return agentClass.run(request);
     return inSteps(request, surroundings, async (steps) => {
       const outcome = await steps.run(agentClass);

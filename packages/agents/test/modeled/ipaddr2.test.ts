@@ -71,7 +71,6 @@ test.each<Row>([
   ['an unknown interface', { nic: 'eth9' }, {}, /^script: .*no interface eth9/, []],
   ['no route', {}, routes(''), /^script: no network/, []],
   ['ambiguous routes', {}, routes(network('eth0').repeat(2) + network('eth1')), /^script: several networks/, []],
-  ['an interface that is down', {}, eth0('flags', '0x1002'), /^script: .* is down/, [SHOW]],
   ['InfiniBand', {}, eth0('type', '32'), /^script: .*InfiniBand/, []],
   ['a duplicate', {}, HOLDER, `0 ${CONFLICT}`, STARTS],
   ['a duplicate and run_arping', { run_arping: 'true' }, HOLDER, `1 ${CONFLICT}`, [LOOK]],
@@ -134,18 +133,11 @@ test.each<Row>([
   ['the IPv6 address on another interface', { ip: IP6 }, inet6(DIGITS6, '40', 'eth1'), '7', []],
 ])('a monitor with %s', check('monitor'));
 
-const [KILL, FIND] = ['kill background', `ip -oneline address show to ${IP}`];
-const [DELETE, DELETE_OTHER] = [`ip address delete ${IP}/24 dev eth0`, `ip address delete ${IP}/32 dev eth1`];
-const unrouted = (reactions: HostModel['reactions'] = {}): HostModel => ({
-  ...routes(''),
-  reactions: { [FIND]: { stdout: `2: eth0    inet ${IP}/24 scope\n3: eth1    inet ${IP}/32 scope\n` }, ...reactions },
-});
+const [KILL, DELETE] = ['kill background', `ip address delete ${IP}/24 dev eth0`];
 
 test.each<Row>([
   ['an assigned address', {}, { ...ASSIGNED, group: [77] }, '0', ['SIGKILL 77', KILL, DELETE]],
   ['no address', {}, {}, '0', [KILL]],
   ['a failing ip', {}, { ...ASSIGNED, reactions: { [DELETE]: FAILS } }, '1 it failed', [KILL, DELETE]],
-  ['no route', {}, unrouted(), '0', [KILL, FIND, DELETE, DELETE_OTHER]],
-  ['no route and its interface', { nic: 'eth1' }, unrouted(), '0', [KILL, FIND, DELETE_OTHER]],
-  ['no route and a failing ip', {}, unrouted({ [DELETE]: FAILS }), '1 it failed', [KILL, FIND, DELETE]],
+  ['no route', {}, routes(''), /^script: no network/, [KILL]],
 ])('a stop with %s', check('stop'));

@@ -73,6 +73,13 @@ async function checkCluster(handover: Handover, hosts: readonly Host[]): Promise
   }
 }
 
+/** Pacemaker's agent brings the interface of an address up, so a cluster may rely on that without anyone knowing. */
+async function warnOfDownInterfaces({ api, context }: Handover): Promise<void> {
+  const { findings } = await api.examine();
+  for (const { message, remedy } of findings.filter(({ kind }) => kind === 'address-interface-down'))
+    context.terminal.print(`Warning: after the handover, ${message}. ${remedy}`);
+}
+
 async function wantsDrbdFencing(handover: Handover, hosts: readonly Host[]): Promise<boolean> {
   if (handover.options.has('drbd-fencing')) return true;
   const weak = allOf(hosts, 'weakVolumes');
@@ -265,6 +272,7 @@ export async function takeOver(handover: Handover): Promise<ExitCode> {
   const hosts = isObserving ? await onAllHosts(handover, 'inspect') : found;
   refusePacemakerHandlers(hosts);
   const [files, weak, units] = [allOf(hosts, 'filesToEdit'), allOf(hosts, 'weakVolumes'), allOf(hosts, 'units')];
+  if (isObserving) await warnOfDownInterfaces(handover);
   const setsFencing = await wantsDrbdFencing(handover, hosts);
   const steps = [
     hosts.some(({ pacemaker }) => pacemaker === 'managing') && 'Put Pacemaker in maintenance mode.',

@@ -5,12 +5,10 @@
 import { t } from '@nyx/foundation';
 import type { Path } from '../document/places.ts';
 import { quoted } from '../document/text-forms.ts';
-import { ADDRESS_AGENTS } from '../model/floating-addresses.ts';
+import { ADDRESS_AGENTS, IPV6_AGENT } from '../model/floating-addresses.ts';
 import { type IpAddress, parseAddress, prefixLengthOf } from '../model/ip-address.ts';
 import { agentUses } from './agents.ts';
 import { type CheckContext, pathName, readEntriesOf, readItems } from './check-context.ts';
-
-const IPV6_AGENT = 'ocf:heartbeat:IPv6addr';
 
 /** The value of a parameter, and the place where it is written. */
 interface Written {

@@ -4,8 +4,8 @@ import { t } from '@nyx/foundation';
 import type { ClusterConfiguration } from '../model/cluster-configuration.ts';
 import { placedPrimitives } from '../model/effective-meta.ts';
 import { splitSecrets } from '../model/fence-devices.ts';
-import { includesNode, isExcludedFrom } from '../model/node-exclusion.ts';
-import { nodesNamed } from './text-forms.ts';
+import { isExcludedFrom } from '../model/node-exclusion.ts';
+import { parametersOnNode } from './node-parameters.ts';
 
 export interface NeededSecret {
   /** The resource or fence device that uses the secret. */
@@ -32,16 +32,9 @@ const deviceSecrets = ({ fencing }: ClusterConfiguration, node: string): readonl
 
 const resourceSecrets = (configuration: ClusterConfiguration, node: string): readonly NeededSecret[] =>
   placedPrimitives(configuration).flatMap((placed) => {
-    const { id: resource, parameters, parametersOn } = placed.primitive;
-    const effective = { ...parameters };
-    const possible: string[] = [];
-    for (const [written, overrides] of Object.entries(parametersOn)) {
-      const named = nodesNamed(written);
-      const applies = named && includesNode(configuration, 'node' in named ? named.node : named.condition, node);
-      if (applies === true) Object.assign(effective, overrides);
-      else if (applies === null) possible.push(...Object.values(splitSecrets(overrides).secrets));
-    }
-    const secrets = new Set([...Object.values(splitSecrets(effective).secrets), ...possible]);
+    const resource = placed.primitive.id;
+    const { effective, possible } = parametersOnNode(configuration, placed.primitive, node);
+    const secrets = new Set([effective, ...possible].flatMap((each) => Object.values(splitSecrets(each).secrets)));
     if (secrets.size === 0 || isExcludedFrom(configuration, placed, node)) return [];
     return [...secrets].map((secret) => ({ resource, secret }));
   });

@@ -4,6 +4,7 @@ import { placedPrimitives } from './effective-meta.ts';
 import { prefixLengthOf } from './ip-address.ts';
 
 export const ADDRESS_AGENTS: readonly string[] = ['ocf:heartbeat:IPaddr2', 'ocf:heartbeat:IPaddr'];
+export const IPV6_AGENT = 'ocf:heartbeat:IPv6addr';
 
 /** A floating IP address, and the interface and prefix length configured for it, if any. */
 export interface FloatingAddress {

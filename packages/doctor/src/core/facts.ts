@@ -93,6 +93,8 @@ export const HostFacts = Type.Object({
   addresses: Names,
   /** The floating addresses that the kernel would remove together with another one. */
   coupledAddresses: Names,
+  /** The interfaces of floating addresses that are administratively down. */
+  downInterfaces: Type.Array(Type.Object({ resource: Type.String(), name: Type.String() })),
   /** The addresses that the other nodes' names resolve to on this host. */
   names: Type.Array(Type.Object({ node: Type.String(), addresses: Names })),
   links: Type.Array(Link),

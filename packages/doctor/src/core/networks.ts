@@ -343,20 +343,28 @@ const singleLink: FindingKind = {
   },
 };
 
-const PROMOTE_SECONDARIES =
-  'echo net.ipv4.conf.all.promote_secondaries=1 >/etc/sysctl.d/60-nyx-addresses.conf && sysctl -p /etc/sysctl.d/60-nyx-addresses.conf';
+/** It has no command, because `ip link set up` would leave the interface without the host's addresses and routes. */
+const addressInterfaceDown: FindingKind = {
+  severity: 'warning',
+  look: ({ hosts }) =>
+    hosts.flatMap(({ node, facts }) =>
+      [...Map.groupBy(facts.downInterfaces, ({ name }) => name)].map(([name, uses]) => ({
+        nodes: [node],
+        message: t`${listed(uses.map(({ resource }) => resource))} cannot start on ${node}, because the interface ${name} is administratively down`,
+        remedy: t`Nyx does not bring an interface up. Use the host's network configuration, such as ifup ${name}, and make sure that the interface comes up at boot.`,
+      })),
+    ),
+};
 
 const addressesCoupled: FindingKind = {
   severity: 'warning',
-  commands: { untriedBecause: 'the test hosts share a kernel, and cannot change its settings' },
   look: ({ hosts }) =>
     hosts
       .filter(({ facts }) => facts.coupledAddresses.length > 0)
       .map(({ node, facts }) => ({
         nodes: [node],
         message: t`promote_secondaries is off on ${node}: stopping one of the floating addresses ${listed(facts.coupledAddresses)} can remove the others in its subnet`,
-        remedy: t`Enable promote_secondaries.`,
-        commands: [{ node, command: PROMOTE_SECONDARIES }],
+        remedy: t`Nyx cannot enable it, because /proc/sys is read-only. Set net.ipv4.conf.all.promote_secondaries=1 in the settings of the container.`,
       })),
 };
 
@@ -368,6 +376,7 @@ export const NETWORKS = {
   'heartbeats-filtered': heartbeatsFiltered,
   'link-dead': linkDead,
   'address-conflict': fromStatus('NYX_CLUSTER_ADDRESS_CONFLICT'),
+  'address-interface-down': addressInterfaceDown,
   'addresses-coupled': addressesCoupled,
   'multicast-unused': multicastUnused,
   'long-packets-lost': longPacketsLost,

@@ -15,6 +15,7 @@ import {
   drbdPoliciesIn,
   floatingAddresses,
   type HostIdentity,
+  neededInterfaces,
   nodeOfHost,
   replicatedDisks,
   secretsNamed,
@@ -28,11 +29,13 @@ import { readKeyFile } from '@nyx/membership/key-file';
 import type { HostFacts, PeerAddress } from '../core/facts.ts';
 import { EXAMINED_UNITS } from '../core/services.ts';
 import { coupledAddresses } from './coupled-addresses.ts';
+import { downInterfaces } from './down-interfaces.ts';
 import { misnamedSectionsIn, pacemakerHandlersIn } from './drbd-handlers.ts';
 import {
   addressesHere,
   addressesNamed,
   inputChains,
+  interfacesHere,
   type OwnAddressInterface,
   printed,
   wayTo,
@@ -126,6 +129,7 @@ export async function collectHostFacts(
     version: look.version,
     addresses,
     coupledAddresses: configuration && own ? await coupledAddresses(floatingAddresses(configuration), own) : [],
+    downInterfaces: configuration && own ? await downInterfacesOn(configuration, node) : [],
     names: names.flatMap(({ node, addresses }) => (addresses === null ? [] : [{ node, addresses: [...addresses] }])),
     links,
     peers: [...peers],
@@ -149,6 +153,9 @@ export async function collectHostFacts(
     missed,
   };
 }
+
+const downInterfacesOn = async (configuration: ClusterConfiguration, node: string) =>
+  downInterfaces(neededInterfaces(configuration, node), (await interfacesHere().catch(() => null)) ?? []);
 
 const linksOf = (
   addresses: readonly string[],

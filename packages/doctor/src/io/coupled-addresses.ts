@@ -1,8 +1,9 @@
 /**
  * Finds floating addresses that the kernel would remove together. Unless `promote_secondaries` is set, removing the
- * first IPv4 address of a subnet from an interface also removes the others. See the kernel's ip-sysctl.rst.
+ * first IPv4 address of a subnet from an interface also removes the others. See the kernel's ip-sysctl.rst. A stop
+ * enables the setting itself, so this happens only where it is read-only.
  */
-import { readFile } from 'node:fs/promises';
+import { access, constants, readFile } from 'node:fs/promises';
 import { isIPv4 } from 'node:net';
 import type { FloatingAddress } from '@nyx/config';
 import { networkOf, type OwnAddressInterface } from './host-networks.ts';
@@ -16,8 +17,13 @@ export async function coupledAddresses(
   present: ReadonlyMap<string, Pick<OwnAddressInterface, 'name' | 'network'>>,
   settings = '/proc/sys/net/ipv4/conf',
 ): Promise<string[]> {
-  const promotes = async (name: string): Promise<boolean> =>
-    (await readFile(`${settings}/${name}/promote_secondaries`, 'utf8').catch(() => '')).trim() === '1';
+  const promotes = (name: string): Promise<boolean> => {
+    const path = `${settings}/${name}/promote_secondaries`;
+    return access(path, constants.W_OK).then(
+      () => true,
+      async () => (await readFile(path, 'utf8').catch(() => '')).trim() === '1',
+    );
+  };
   const isFloating = new Set(floating.map(({ address }) => address));
   const own = new Set([...present].flatMap(([address, { network }]) => (isFloating.has(address) ? [] : network)));
   if (await promotes('all')) return [];

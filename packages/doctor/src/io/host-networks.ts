@@ -30,7 +30,7 @@ async function parsed<Value>(file: string, ...args: readonly string[]): Promise<
   return text === null || text.trim() === '' ? null : (JSON.parse(text) as Value);
 }
 
-interface ListedInterface {
+export interface ListedInterface {
   readonly ifname: string;
   readonly flags: readonly string[];
   readonly mtu: number;
@@ -64,9 +64,13 @@ export function networkOf(address: string, prefixLength: number): string {
 /** A local interface whose neighbors have not been probed yet. */
 export type OwnAddressInterface = Omit<LinkInterface, 'heard'>;
 
+/** Returns this host's interfaces, or `null` if they cannot be listed. */
+export const interfacesHere = (): Promise<readonly ListedInterface[] | null> =>
+  parsed('ip', '-json', 'address', 'show');
+
 /** Returns this host's addresses with the interface of each, or `null` if they cannot be listed. */
 export async function addressesHere(): Promise<ReadonlyMap<string, OwnAddressInterface> | null> {
-  const listed = await parsed<readonly ListedInterface[]>('ip', '-json', 'address', 'show');
+  const listed = await interfacesHere();
   return listed && new Map(listed.flatMap(addressesOn));
 }
 
