@@ -49,6 +49,7 @@ const IN_THE_LAB: readonly (readonly Problem[])[] = [
   [
     { kind: 'interface-down', node: SECONDARY, cause: 'ip link set dev enx00e04c680102 down' },
     { kind: 'NYX_CONFIG_SECRET_EXPOSED', node: PRIMARY, cause: `chmod 644 ${SECRET}` },
+    { kind: 'NYX_CONFIG_KEY_FILE_WRITABLE', node: SECONDARY, cause: 'chmod 660 /etc/nyx/cluster.key' },
   ],
 ];
 

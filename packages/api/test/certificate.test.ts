@@ -202,7 +202,7 @@ describe('a site certificate', () => {
       () => writeFileSync(fileOf('certificate.pem'), 'half a certifi'),
       () => writeFileSync(fileOf('key.pem'), create().keyPem),
       () => rmSync(fileOf('key.pem')),
-      () => chmodSync(fileOf('key.pem'), 0o644),
+      () => chmodSync(fileOf('key.pem'), 0o660),
     ]) {
       writeSiteFiles(site);
       damage();
@@ -213,6 +213,14 @@ describe('a site certificate', () => {
     await local().setSiteCertificate(create(), 'cluster');
     expect(problemCodes()).toEqual([]);
     expect(existsSync(fileOf('key.pem'))).toBe(false);
+  });
+
+  it('whose key other users can read is presented, with a warning', async () => {
+    const site = writeSiteFiles();
+    chmodSync(fileOf('key.pem'), 0o640);
+    const { address } = (await start()).certificate();
+    expect((await shownAt(address)).fingerprint256).toBe(fingerprintOf(site));
+    expect(problemCodes()).toEqual(['NYX_HOST_SECRET_EXPOSED']);
   });
 
   it("that is unusable at startup is replaced by the certificate from the cluster's CA", async () => {

@@ -11,7 +11,7 @@ const STATE_DIRECTORY = '/var/lib/nyx';
 
 const clocks = { clock: { nowMs: () => performance.now() }, wallClock: { epochMs: () => Date.now() } };
 
-const PENDING_FILE = { kind: 'file', sizeBytes: Number.POSITIVE_INFINITY, mode: 0o600 } as const;
+const PENDING_FILE = { kind: 'file', sizeBytes: Number.POSITIVE_INFINITY, exposure: 'private' } as const;
 
 /** Validates a configuration against the agents and files of this host. `pendingPaths` count as installed. */
 export async function checkOnHost(

@@ -3,11 +3,18 @@
  * Installation is all-or-nothing and never overwrites a file.
  */
 
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { SECRETS_DIRECTORY } from '@nyx/config';
 import { isIdentifier, NyxError } from '@nyx/foundation';
-import { createDirectories, createFile, ensureOwnDirectory, isOwnFile, openForUpdate } from '@nyx/foundation/files';
+import {
+  createDirectories,
+  createFile,
+  ensureOwnDirectory,
+  isOwnFile,
+  openForUpdate,
+  refuseWritableSecret,
+} from '@nyx/foundation/files';
 
 export const CONFIGURATION_FILE = '/etc/nyx/nyx.yaml';
 export const KEY_FILE = '/etc/nyx/cluster.key';
@@ -40,6 +47,13 @@ export function readOwn(path: string): string {
       cause,
     });
   }
+}
+
+/** Like {@link readOwn}, for a secret or the cluster key. Refuses a file that other users can write. */
+export function readOwnSecret(path: string): string {
+  const text = readOwn(path);
+  refuseWritableSecret(path, statSync(path));
+  return text;
 }
 
 /** True if a manager has stored a cluster's state on this host. */

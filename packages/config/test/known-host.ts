@@ -51,14 +51,16 @@ const ACTIONS: Readonly<Record<string, AgentDescription['actions']>> = {
   fence_scsi: [{ name: 'on', automatic: true }, { name: 'off' }],
 };
 
-const file = (mode: number, sizeBytes = 32): FileFacts => ({ kind: 'file', mode, sizeBytes });
+const file = (exposure: FileFacts['exposure'], sizeBytes = 32): FileFacts => ({ kind: 'file', exposure, sizeBytes });
 
 const FILES: Readonly<Record<string, FileFacts>> = {
-  '/etc/nyx/cluster.key': file(0o600),
-  '/etc/nyx/exposed.key': file(0o644),
-  '/etc/nyx/short.key': file(0o600, 9),
-  '/etc/nyx/secrets/bmc': file(0o600, 12),
-  '/etc/nyx/secrets/exposed': file(0o640, 12),
+  '/etc/nyx/cluster.key': file('private'),
+  '/etc/nyx/exposed.key': file('readable'),
+  '/etc/nyx/writable.key': file('writable'),
+  '/etc/nyx/short.key': file('private', 9),
+  '/etc/nyx/secrets/bmc': file('private', 12),
+  '/etc/nyx/secrets/exposed': file('readable', 12),
+  '/etc/nyx/secrets/writable': file('writable', 12),
 };
 
 export const KNOWN_HOST: ValidationEnvironment = {

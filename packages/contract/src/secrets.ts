@@ -45,7 +45,7 @@ export interface Secrets {
   set(name: string, value: string): Promise<SecretChange>;
   /** Like `set`. Also rejects with `NYX_HOST_SECRET_IN_USE`. An unknown name is no error. */
   remove(name: string): Promise<SecretChange>;
-  /** Returns this node's value, even if it is outdated. Rejects with `NYX_HOST_SECRET_MISSING` or `NYX_HOST_SECRET_EXPOSED`. */
+  /** Returns this node's value, even if it is outdated. Rejects with `NYX_HOST_SECRET_MISSING` or `NYX_HOST_SECRET_WRITABLE`. */
   read(name: string): Promise<string>;
   /** Calls `listener` when values may have changed, until the returned function is called. */
   onChange(listener: () => void): () => void;

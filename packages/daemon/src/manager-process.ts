@@ -46,6 +46,7 @@ import { equipmentOf } from './equipment.ts';
 import { watchHandlers } from './handover/drbd-handlers.ts';
 import { shareHostSteps } from './handover/share-host-steps.ts';
 import { lightProcesses } from './kernel/light-processes.ts';
+import { keyProblems } from './key-problems.ts';
 import {
   isBootstrapped,
   type LocalConfiguration,
@@ -192,7 +193,6 @@ async function serveApi({
 }: ApiSources): Promise<StartedApi> {
   const { runDirectory, stateDirectory } = options;
   const examiner = await startDoctor({ ring, manager, agents, options, local, log });
-  const retiredKeys = await retiredKeysIn(stateDirectory);
   const api = await startApi({
     service: manager,
     onProblems: (problems) => manager.reportProblems('api', problems),
@@ -210,9 +210,7 @@ async function serveApi({
     }),
     askHosts: await shareHostSteps(ring, stateDirectory, manager, log),
     certificateSource: () => certificateSource(local, network),
-    clusterKey: await currentKeyIn(local.settings.keyFile, (keys) =>
-      manager.noteKeys(keys.map(keyDigest), retiredKeys),
-    ),
+    clusterKey: await currentKeyIn(local.settings, manager, await retiredKeysIn(stateDirectory)),
     log,
     clock: monotonicClock,
     wallClock,
@@ -311,9 +309,13 @@ async function certificateSource({ settings }: LocalConfiguration, network: Netw
 /**
  * Returns a function that returns the cluster key from memory, so that a request never blocks the manager on the disk. The
  * ring process may replace the file at any time. While it is unreadable, the ring keeps its key, and so does this function.
- * `onKeys` gets all keys of the file after each reading.
+ * After each reading, `manager` gets the file's keys and problems.
  */
-async function currentKeyIn(keyFile: string, onKeys: (keys: readonly Uint8Array[]) => void): Promise<() => Uint8Array> {
+async function currentKeyIn(
+  { keyFile, self }: LocalConfiguration['settings'],
+  manager: RunningManager,
+  retiredKeys: string[],
+): Promise<() => Uint8Array> {
   let key = cryptographicRandom.bytes(32);
   let reading = Promise.resolve();
   const read = (): Promise<void> => {
@@ -321,7 +323,8 @@ async function currentKeyIn(keyFile: string, onKeys: (keys: readonly Uint8Array[
       // The renewal of the certificate reports the error.
       const keys = await readKeyFile(keyFile).catch(() => []);
       key = keys[0] ?? key;
-      if (keys.length > 0) onKeys(keys);
+      if (keys.length > 0) manager.noteKeys(keys.map(keyDigest), retiredKeys);
+      manager.reportProblems('key', await keyProblems(self, keyFile));
     });
     return reading;
   };

@@ -31,6 +31,7 @@ export { type Log, type LogLevel, type MonotonicClock, type Random, silentLog, t
 export { printable, printableMessage, shellWord } from './printable.ts';
 export { RecentResults } from './recent-results.ts';
 export { type ResponseReport, ResponseTracker } from './response-tracker.ts';
+export { type Exposure, restrictAccess } from './secrets/exposure.ts';
 export { KnownSecrets, replaceMatches } from './secrets/known-secrets.ts';
 export * from './secrets/recognition.ts';
 export { shared } from './shared.ts';

@@ -1,6 +1,7 @@
 /** Checks the guarantees about secrets in `docs/internals/checkers.md`. */
+import { execSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { mkdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { NODES, type Node, SecretsBed } from './secrets-bed.ts';
 
@@ -263,4 +264,37 @@ describe('a file that was written by hand', () => {
 
 it('refuses the name of a temporary file', async () => {
   await expect(bed.on('a').set('bmc.new', 'x')).rejects.toMatchObject({ code: 'NYX_HOST_SECRET_NOT_STORED' });
+});
+
+describe('a file that is not private', () => {
+  async function codesAfter(mode: number): Promise<string[] | undefined> {
+    chmodSync(bed.pathOf('a', 'secrets', 'bmc'), mode);
+    await bed.on('a').check();
+    return bed.reported.get('a')?.map(({ code }) => code);
+  }
+
+  it('is reported and keeps working if others can read it, until the advised command has run', async () => {
+    await bed.on('a').set('chat', 'second');
+    chmodSync(bed.pathOf('a', 'secrets', 'chat'), 0o604);
+    expect(await codesAfter(0o640)).toEqual(['NYX_HOST_SECRET_EXPOSED']);
+    expect(await bed.on('a').read('bmc')).toBe('first');
+    const [problem = ''] = bed.problems('a');
+    expect(problem).toContain('on a: bmc and chat');
+    execSync(problem.split('`')[1] ?? '');
+    await bed.on('a').check();
+    await expectEverywhere('first');
+  });
+
+  it('is reported, refused and sent to no node if others can write it, until the secret is set again', async () => {
+    expect(await codesAfter(0o620)).toEqual(['NYX_HOST_SECRET_WRITABLE']);
+    await expect(bed.on('a').read('bmc')).rejects.toMatchObject({ code: 'NYX_HOST_SECRET_WRITABLE' });
+    bed.stop('b', 'c');
+    bed.erase('b');
+    await bed.start('b');
+    expect(bed.values()[1]).toBeNull();
+    await bed.start('c');
+    await change('a', 'first');
+    await expectEverywhere('first');
+    expect(await bed.on('a').read('bmc')).toBe('first');
+  });
 });

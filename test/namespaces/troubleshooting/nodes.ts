@@ -1,5 +1,7 @@
 /** Situations in which a node is absent or unfit, or its manager does not work. */
 import { expect } from 'vitest';
+import { DEADLINE_MS, waitFor } from '../../../tools/lab/deadline.ts';
+import { WEBHOOK_URL } from '../../../tools/lab/topology.ts';
 import { BMC_USER } from '../host-site.ts';
 import { untilServed } from '../installed-hosts.ts';
 import { BUG, onBoth, REPAIR_LAUNCHES, untilBothJoined, untilReported } from './cluster.ts';
@@ -76,6 +78,29 @@ export const NODE_SITUATIONS: readonly Situation[] = [
       await active.freeze();
       await untilProblem(idle, /could not be fenced/, 'unknown', 'down');
       await idle.must(`echo ${BMC_USER.password} | ${printed('nyxctl secret set bmc')}`);
+    },
+  },
+  {
+    name: 'restricts the files that a backup account could read, and rotates the key',
+    follows: ['Other users can read or change a secret'],
+    async run({ site, active, idle, printed }) {
+      await active.must(`echo ${WEBHOOK_URL} | nyxctl secret set chat
+        nyxctl alert add chat mattermost webhook='{ secret: chat }'`);
+      await onBoth(site, 'chmod -R g+rX /etc/nyx');
+      await idle.must('systemctl restart nyxd');
+      await untilBothJoined(active);
+      for (const alert of ['can read secrets', 'can read the cluster key'])
+        await waitFor(`the alert "${alert}"`, 2 * DEADLINE_MS, () => site.chat.some((body) => body.includes(alert)));
+      for (const files of ['/etc/nyx/cluster.key', '/etc/nyx/secrets/*']) {
+        const { verdict } = await untilProblem(active, /_EXPOSED/);
+        const problem = verdict.problems.find(({ nextStep }) => nextStep?.text.includes(`chmod 0600 ${files}`));
+        expect(problem?.id).toMatch(/^security-/);
+        await onBoth(site, `chmod 0600 ${files}`);
+      }
+      await untilNoProblem(active, /_EXPOSED/);
+      expect(await active.must(printed('nyxctl status'))).not.toContain('chmod');
+      await active.must(printed('nyxctl key rotate'));
+      await untilServed(site, active);
     },
   },
   {

@@ -129,7 +129,8 @@ export class NodeCertificates {
     const { directory, secrets } = this.#options;
     const problems: NyxError[] = [];
     try {
-      this.#site = (await readSiteCertificate(directory)) ?? (await readSharedCertificate(secrets));
+      const own = await readSiteCertificate(directory, (problem) => problems.push(problem));
+      this.#site = own ?? (await readSharedCertificate(secrets));
     } catch (error) {
       const message = t`The site certificate of this node cannot be used. ${(error as Error).message}`;
       problems.push(new NyxError('NYX_API_CERTIFICATE_INVALID', message));

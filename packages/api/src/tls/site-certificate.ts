@@ -10,6 +10,7 @@ import { rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type SecretChange, type Secrets, SITE_CERTIFICATE_SECRET } from '@nyx/contract';
 import { isNyxError, NyxError, t } from '@nyx/foundation';
+import { exposureOf, refuseWritableSecret } from '@nyx/foundation/files';
 import type { KeyAndChain } from '../http/schemas.ts';
 import { readStoredFile, writeStoredFile } from '../storage/stored-file.ts';
 
@@ -131,15 +132,26 @@ export async function storeSiteCertificate(
   return site !== null || installed !== null;
 }
 
-/** Returns the installed site certificate, even if it has expired, or `null`. Throws if its files are unusable. */
-export async function readSiteCertificate(directory: string): Promise<KeyAndChain | null> {
+/**
+ * Returns the installed site certificate, even if it has expired, or `null`. Throws if its files are unusable. Calls
+ * `onProblem` if other users can read the key.
+ */
+export async function readSiteCertificate(
+  directory: string,
+  onProblem?: (problem: NyxError) => void,
+): Promise<KeyAndChain | null> {
   const path = join(directory, CERTIFICATE_FILE);
   const certificatePem = await readStoredFile(path);
   if (certificatePem === null) return null;
   const keyPath = certificatePem.includes('PRIVATE KEY-----') ? path : join(directory, KEY_FILE);
   const keyPem = keyPath === path ? certificatePem : await readStoredFile(keyPath);
   if (keyPem === null) throw new Error(`Its key ${keyPath} is missing.`);
-  const mode = (await stat(keyPath)).mode & 0o777;
-  if ((mode & 0o077) !== 0) throw new Error(`${keyPath} is accessible to other users (mode ${mode.toString(8)}).`);
+  const status = await stat(keyPath);
+  refuseWritableSecret(keyPath, status);
+  if (exposureOf(status) === 'readable') {
+    const message = t`Users other than root can read the key of the site certificate.`;
+    const remedy = t`Run \`chmod 0600 ${keyPath}\` on that node. If other users may have read the key, install a certificate with a new one.`;
+    onProblem?.(new NyxError('NYX_HOST_SECRET_EXPOSED', message, { remedy }));
+  }
   return normalize({ keyPem, certificatePem });
 }

@@ -38,6 +38,7 @@ import {
   ownDocument,
   RESET_NODE_COMMAND,
   readOwn,
+  readOwnSecret,
   STATE_DIRECTORY,
   secretFiles,
 } from '../node-files.ts';
@@ -81,9 +82,9 @@ function secretsToKeep({ terminal }: CommandContext, document: string): Backup['
   const secrets: Record<string, string> = {};
   for (const name of secretsNamed(document)) {
     try {
-      secrets[name] = readOwn(join(SECRETS_DIRECTORY, name));
+      secrets[name] = readOwnSecret(join(SECRETS_DIRECTORY, name));
     } catch (error) {
-      if (!isNyxError(error) || (error.cause as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
+      if (!isNyxError(error) || (error.cause as NodeJS.ErrnoException | undefined)?.code !== 'ENOENT') throw error;
       terminal.note(`The secret ${name} is missing on this host and was not backed up.`);
     }
   }
@@ -149,7 +150,7 @@ export const backup: Command = {
       throw new NyxError('NYX_HOST_CONFIGURATION_UNUSABLE', read.errors.map((each) => each.rendered).join('\n\n'));
     const secrets = secretsToKeep(context, document);
     const names = Object.keys(secrets);
-    const key = readOwn(read.configuration.keyFile);
+    const key = readOwnSecret(read.configuration.keyFile);
     const kept: Backup = { format: FORMAT, document, key, secrets, held, witnessIdentity };
     const text = `${JSON.stringify(kept, null, 2)}\n`;
     const { terminal } = context;

@@ -32,7 +32,7 @@ async function writeKeyFile(path: string, force: boolean): Promise<void> {
     if ((cause as NodeJS.ErrnoException).code === 'EEXIST') {
       throw new NyxError(
         'NYX_CLI_FILE_EXISTS',
-        `${path} already exists, but is not a valid key file that only its owner can read.`,
+        `${path} already exists, but is not a valid key file that only root can change.`,
         {
           data: { path },
           remedy: 'Choose another file. If no node uses this one, add --force.',

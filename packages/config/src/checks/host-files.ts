@@ -1,5 +1,5 @@
 /** Checks the files on this host that the configuration refers to: the cluster key and the secrets. */
-import { t } from '@nyx/foundation';
+import { restrictAccess, t } from '@nyx/foundation';
 import type { Path } from '../document/places.ts';
 import { quoted } from '../document/text-forms.ts';
 import { SECRETS_DIRECTORY, writeSecret } from '../document/validation-environment.ts';
@@ -10,7 +10,6 @@ import { readPrimitives } from './found-resources.ts';
 
 /** The size of a raw cipher key. A file that stores the key as text is longer. */
 const KEY_BYTES_MIN = 32;
-const OTHERS = 0o077;
 
 export function checkHostFiles(context: CheckContext, needs: LocalNeeds): void {
   if (!context.surroundings.files) return;
@@ -22,8 +21,6 @@ export function checkHostFiles(context: CheckContext, needs: LocalNeeds): void {
     seen.add(name);
   }
 }
-
-const showMode = (mode: number): string => (mode & 0o777).toString(8).padStart(4, '0');
 
 function checkKey({ document, places, problems, surroundings }: CheckContext): void {
   const path = document['key-file'] ?? DEFAULT_KEY_FILE;
@@ -39,13 +36,20 @@ function checkKey({ document, places, problems, surroundings }: CheckContext): v
     });
     return;
   }
-  if ((facts.mode & OTHERS) !== 0) {
+  if (facts.exposure === 'readable') {
     problems.report(place, {
+      severity: 'warning',
       code: 'NYX_CONFIG_KEY_FILE_EXPOSED',
-      message: t`the key file ${quoted(path)} is accessible to other users (mode ${showMode(facts.mode)})`,
-      allowed: t`mode 0600 or 0400`,
+      message: t`users other than root can read the key file ${quoted(path)}`,
       remedy: t`Run \`chmod 0600 ${path}\`, and if other users may have read the key, replace it once nyxd runs: nyxctl key rotate`,
       command: `chmod 0600 ${path}`,
+    });
+  } else if (facts.exposure === 'writable') {
+    problems.report(place, {
+      code: 'NYX_CONFIG_KEY_FILE_WRITABLE',
+      message: t`users other than root can change the key file ${quoted(path)}`,
+      remedy: t`Run \`${restrictAccess(path)}\`, and compare the file with that of another node. Once nyxd runs, replace the key: nyxctl key rotate`,
+      command: restrictAccess(path),
     });
   }
   if (facts.sizeBytes < KEY_BYTES_MIN) {
@@ -101,13 +105,20 @@ function checkSecret({ places, problems, surroundings }: CheckContext, path: Pat
       remedy: t`Run \`${writeSecret(name)}\`. If no cluster is running yet, write the value to that file, with mode 0600.`,
       command: writeSecret(name),
     });
-  } else if ((facts.mode & OTHERS) !== 0) {
+  } else if (facts.exposure === 'readable') {
     problems.report(places.value(path), {
+      severity: 'warning',
       code: 'NYX_CONFIG_SECRET_EXPOSED',
-      message: t`the file ${quoted(file)} of the secret ${quoted(name)} is accessible to other users (mode ${showMode(facts.mode)})`,
-      allowed: t`mode 0600 or 0400`,
+      message: t`users other than root can read the file ${quoted(file)} of the secret ${quoted(name)}`,
       remedy: t`Run \`chmod 0600 ${file}\`, and change the secret if other users may have read it.`,
       command: `chmod 0600 ${file}`,
+    });
+  } else if (facts.exposure === 'writable') {
+    problems.report(places.value(path), {
+      code: 'NYX_CONFIG_SECRET_WRITABLE',
+      message: t`users other than root can change the file ${quoted(file)} of the secret ${quoted(name)}`,
+      remedy: t`Check the file's content, then run \`${restrictAccess(file)}\`.`,
+      command: restrictAccess(file),
     });
   }
 }

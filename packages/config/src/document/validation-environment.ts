@@ -5,6 +5,7 @@
  * The daemons and `nyxctl config check` supply it. This module does not access the host.
  */
 
+import type { Exposure } from '@nyx/foundation';
 import type { TimingConfiguration } from '../model/cluster-configuration.ts';
 import type { HostIdentity } from '../model/host-identity.ts';
 
@@ -67,8 +68,7 @@ export interface KnownAgents {
 export interface FileFacts {
   readonly kind: 'file' | 'other';
   readonly sizeBytes: number;
-  /** The permission bits, as in `0o600`. */
-  readonly mode: number;
+  readonly exposure: Exposure;
 }
 
 /** Inspects files on this host. */

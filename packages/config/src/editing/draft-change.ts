@@ -48,7 +48,7 @@ function withReferences({ change, secretKeys = [], secretSuffix }: DraftSource) 
 function withSecrets(host: ValidationEnvironment, names: readonly string[]): ValidationEnvironment {
   const { files } = host;
   const paths = names.map((name) => `${SECRETS_DIRECTORY}/${name}`);
-  const stored = { kind: 'file', sizeBytes: 1, mode: 0o600 } as const;
+  const stored = { kind: 'file', sizeBytes: 1, exposure: 'private' } as const;
   return files
     ? { ...host, files: { inspect: (path) => (paths.includes(path) ? stored : files.inspect(path)) } }
     : host;

@@ -64,7 +64,7 @@ const STOP: OperationInFlight = { ...PROBE, kind: 'stop', operation: 'stop', sec
 test('launches nothing while a secret is unreadable, and checks with a probe whether that has ended', async () => {
   let isReadable = false;
   const { runner, fed, requests } = runnerWith({
-    resolveSecret: () => (isReadable ? 'value' : Promise.reject(new Error('mode 0644'))),
+    resolveSecret: () => (isReadable ? 'value' : Promise.reject(new Error('mode 0666'))),
   });
   const answerTo = async (work: AgentWork): Promise<InputBody | undefined> => {
     runner.carryOut(work);
@@ -79,11 +79,11 @@ test('launches nothing while a secret is unreadable, and checks with a probe whe
   for (const type of ['execute', 'schedule'] as const) {
     expect(await answerTo({ type, operation: STOP })).toMatchObject({
       status: 'not-launched',
-      exitReason: 'mode 0644',
+      exitReason: 'mode 0666',
     });
   }
   expect(await answerTo({ type: 'check-launch', operation: STOP })).toMatchObject({ status: 'not-launched' });
-  expect(await answerTo(checkSecrets)).toMatchObject({ unreadable: { secret: 'team', reason: 'mode 0644' } });
+  expect(await answerTo(checkSecrets)).toMatchObject({ unreadable: { secret: 'team', reason: 'mode 0666' } });
   expect(requests).toEqual([]);
   isReadable = true;
   expect(await answerTo({ type: 'check-launch', operation: STOP })).toMatchObject({ status: 'done' });

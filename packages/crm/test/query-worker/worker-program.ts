@@ -16,7 +16,7 @@ serveQueries({
       if (path === HANGING_FILE) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
       const before = process.threadCpuUsage();
       while (path === LABORIOUS_FILE && process.threadCpuUsage(before).user < LABOUR_MS * 1000);
-      return { kind: 'file', sizeBytes: 32, mode: 0o600 };
+      return { kind: 'file', sizeBytes: 32, exposure: 'private' };
     },
   },
 });

@@ -1,8 +1,7 @@
 /** Inspects local files for configuration validation. */
 import { type Stats, statSync } from 'node:fs';
 import type { HostFiles } from '@nyx/config';
-
-const PERMISSION_BITS = 0o7777;
+import { exposureOf } from '@nyx/foundation/files';
 
 export const hostFiles: HostFiles = {
   inspect(path) {
@@ -12,6 +11,6 @@ export const hostFiles: HostFiles = {
     } catch {
       return null;
     }
-    return { kind: facts.isFile() ? 'file' : 'other', sizeBytes: facts.size, mode: facts.mode & PERMISSION_BITS };
+    return { kind: facts.isFile() ? 'file' : 'other', sizeBytes: facts.size, exposure: exposureOf(facts) };
   },
 };

@@ -257,6 +257,10 @@ export const CONFIG_ERRORS = {
     meaning: 'The cluster key is readable by users other than root.',
     remedy: 'Restrict access with chmod 0600, and replace the key if other users may have read it.',
   },
+  NYX_CONFIG_KEY_FILE_WRITABLE: {
+    meaning: 'Users other than root can change the cluster key.',
+    remedy: 'Check the content of the file, make root its owner, and set its mode to 0600.',
+  },
   NYX_CONFIG_KEY_FILE_SHORT: {
     meaning: 'The cluster key is too short to be secure.',
     remedy: 'Copy the key file from another node. If this is a new cluster, first run on one node: nyxctl key generate',
@@ -268,5 +272,9 @@ export const CONFIG_ERRORS = {
   NYX_CONFIG_SECRET_EXPOSED: {
     meaning: 'A secret named in the configuration is readable by users other than root.',
     remedy: 'Restrict access with chmod 0600, and change the secret if other users may have read it.',
+  },
+  NYX_CONFIG_SECRET_WRITABLE: {
+    meaning: 'Users other than root can change a secret named in the configuration.',
+    remedy: 'Check the content of the file, make root its owner, and set its mode to 0600.',
   },
 } as const satisfies Readonly<Record<string, ErrorDescription>>;

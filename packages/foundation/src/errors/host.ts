@@ -11,8 +11,12 @@ export const HOST_ERRORS = {
     remedy: 'Store it on all nodes: nyxctl secret set NAME',
   },
   NYX_HOST_SECRET_EXPOSED: {
-    meaning: 'A secret file on this host is readable by users other than root.',
+    meaning: 'A secret file on this host is readable by users other than root. Nyx keeps using it.',
     remedy: 'Set the mode of the file to 0600, and replace the secret if other users may have read it.',
+  },
+  NYX_HOST_SECRET_WRITABLE: {
+    meaning: 'Users other than root can change a secret file on this host, so Nyx does not use it.',
+    remedy: 'Check the content of the file, make root its owner, and set its mode to 0600.',
   },
   NYX_HOST_SECRET_NOT_STORED: {
     meaning: 'This node could not store a secret.',

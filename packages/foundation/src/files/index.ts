@@ -11,6 +11,7 @@ export {
 export { isReadFault, LastGood } from './last-good.ts';
 export { overwrite } from './overwrite.ts';
 export { previousFileOf, RotatingFile, readRotatedJson } from './rotating-file.ts';
+export { exposureOf, refuseWritableSecret } from './secret-file.ts';
 export {
   createDirectories,
   ensureOwnDirectory,

@@ -28,10 +28,15 @@ describe('the key file', () => {
     expect(await readKeyFile(written('two.key', formatKeyFile(keys)))).toEqual(keys);
   });
 
+  it('is used although other users can read it', async () => {
+    const keys = [generateKey()];
+    expect(await readKeyFile(written('readable.key', formatKeyFile(keys), 0o644))).toEqual(keys);
+  });
+
   const good = formatKeyFile([new Uint8Array(32).fill(5)]);
   it.each([
-    ['readable by the group', good, 0o640, 'NYX_RING_KEY_EXPOSED', /has mode 0640/],
-    ['writable by others', good, 0o602, 'NYX_RING_KEY_EXPOSED', /has mode 0602/],
+    ['writable by the group', good, 0o660, 'NYX_RING_KEY_WRITABLE', /mode 0660/],
+    ['writable by others', good, 0o602, 'NYX_RING_KEY_WRITABLE', /mode 0602/],
     ['empty', '', 0o600, 'NYX_RING_KEY_MALFORMED', /does not begin with the line "nyx-key 1"/],
     ['of an unknown format', good.replace('1', '2'), 0o600, 'NYX_RING_KEY_MALFORMED', /does not begin with/],
     ['missing a key', 'nyx-key 1\n', 0o600, 'NYX_RING_KEY_MALFORMED', /contains no key/],

@@ -7,8 +7,8 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { constants, type Stats } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
-import { NyxError } from '@nyx/foundation';
-import { replaceFile } from '@nyx/foundation/files';
+import { NyxError, restrictAccess } from '@nyx/foundation';
+import { exposureOf, replaceFile } from '@nyx/foundation/files';
 import { SHARED_KEY_BYTES } from './node-keyring.ts';
 
 const FORMAT_LINE = 'nyx-key 1';
@@ -42,12 +42,12 @@ export function replaceKeyFile(path: string, keys: readonly Uint8Array[]): Promi
 
 /**
  * Returns the keys in the file at `path`, starting with the encryption key. Throws a {@link NyxError} with the path and
- * a fix if the file is missing, accessible to other users, or malformed.
+ * a fix if the file is missing, writable by other users, or malformed. The manager reports a readable one.
  */
 export async function readKeyFile(path: string): Promise<readonly Uint8Array[]> {
   const file = await openKeyFile(path);
   try {
-    checkExposure(path, await file.stat());
+    checkStatus(path, await file.stat());
     return parseKeyFile(path, await file.readFile('utf8'));
   } finally {
     await file.close();
@@ -72,22 +72,18 @@ async function openKeyFile(path: string): Promise<FileHandle> {
   }
 }
 
-function checkExposure(path: string, stats: Stats): void {
+function checkStatus(path: string, stats: Stats): void {
   if (!stats.isFile()) {
     throw new NyxError('NYX_RING_KEY_UNREADABLE', `The cluster key ${path} is not a regular file.`, { data: { path } });
   }
-  const mode = stats.mode & 0o777;
-  const isForeign = stats.uid !== 0 && stats.uid !== process.getuid?.();
-  if ((mode & 0o077) === 0 && !isForeign) return;
-  const octal = mode.toString(8).padStart(4, '0');
-  const message = isForeign
-    ? `The cluster key ${path} is owned by user ${stats.uid}.`
-    : `The cluster key ${path} has mode ${octal}, which gives other users access to it.`;
-  throw new NyxError('NYX_RING_KEY_EXPOSED', message, {
-    data: { path, mode: octal, owner: stats.uid },
+  if (exposureOf(stats) !== 'writable') return;
+  const mode = (stats.mode & 0o777).toString(8).padStart(4, '0');
+  const message = `Users other than root can change the cluster key ${path} (owner ${stats.uid}, mode ${mode}).`;
+  throw new NyxError('NYX_RING_KEY_WRITABLE', message, {
+    data: { path, mode, owner: stats.uid },
     remedy:
-      `Restrict access with: chown root ${path} && chmod 0600 ${path}. ` +
-      'If other users may have read the key, replace it once nyxd runs: nyxctl key rotate',
+      `Run \`${restrictAccess(path)}\`, and compare the file with that of another node. ` +
+      'Once nyxd runs, replace the key: nyxctl key rotate',
   });
 }
 

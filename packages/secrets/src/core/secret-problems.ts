@@ -1,6 +1,6 @@
-/** The problems of a secret whose current value is missing on this node, or is in doubt. */
+/** The problems of a secret whose current value is missing on this node or in doubt, or whose file is not private. */
 import { type NodeProblem, SITE_CERTIFICATE_SECRET } from '@nyx/contract';
-import { t } from '@nyx/foundation';
+import { type Exposure, listed, type NyxErrorCode, restrictAccess, t } from '@nyx/foundation';
 import { hasVersion, type SecretEntry } from './secret-versions.ts';
 
 /** `own` is the entry of `node` after it has asked the online nodes for the value. `online` are their entries. */
@@ -39,4 +39,30 @@ export function secretProblems(
       ? t`If this lasts, look in the log of ${node} for the reason: journalctl -u nyxd`
       : t`No online node has the value. Start a node that has it, or set it again: ${command}`,
   );
+}
+
+/** One `chmod -R` affects all files in `directory`, so they share a problem. A further file ends its acknowledgment. */
+export function exposureProblems(
+  node: string,
+  directory: string,
+  namesWith: (exposure: Exposure) => readonly string[],
+): NodeProblem[] {
+  const problem = (code: NyxErrorCode, names: readonly string[], message: string, remedy: string): NodeProblem[] =>
+    names.length === 0 ? [] : [{ code, message, remedy, nodes: [node], subject: names.join(' ') }];
+  const filesOf = (names: readonly string[]): string => `${directory}/${names.length === 1 ? names[0] : '*'}`;
+  const [readable, writable] = [namesWith('readable'), namesWith('writable')];
+  return [
+    ...problem(
+      'NYX_HOST_SECRET_EXPOSED',
+      readable,
+      t`users other than root can read secrets on ${node}: ${listed(readable)}`,
+      t`Run \`chmod 0600 ${filesOf(readable)}\` on ${node}. If other users may have read a secret, change it at its source, and then with: nyxctl secret set NAME`,
+    ),
+    ...problem(
+      'NYX_HOST_SECRET_WRITABLE',
+      writable,
+      t`${node} does not use secrets that users other than root can change: ${listed(writable)}`,
+      t`Check the content of the files, then run \`${restrictAccess(filesOf(writable))}\` on ${node}.`,
+    ),
+  ];
 }

@@ -1,11 +1,11 @@
-/** Reads secrets. Each secret is a file that only root can read. */
+/** Reads secrets. Each secret is a file, which only root should be able to read. */
 
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeSecret } from '@nyx/config';
 import { isIdentifier, NyxError, t } from '@nyx/foundation';
+import { refuseWritableSecret } from '@nyx/foundation/files';
 
-const GROUP_AND_OTHERS = 0o077;
 const FINAL_NEWLINE = /\r?\n$/;
 
 /** Returns the value that a secret's file with this text stands for. */
@@ -18,7 +18,7 @@ function secretPath(directory: string, name: string): string {
 
 /**
  * Returns a function that reads a secret from `directory`. The value is the file's text without a trailing newline. The
- * function rejects with `NYX_HOST_SECRET_MISSING` or `NYX_HOST_SECRET_EXPOSED`.
+ * function rejects with `NYX_HOST_SECRET_MISSING` or `NYX_HOST_SECRET_WRITABLE`.
  */
 export function secretsIn(directory: string): (name: string) => Promise<string> {
   return async (name) => {
@@ -30,12 +30,7 @@ export function secretsIn(directory: string): (name: string) => Promise<string> 
         cause,
       });
     });
-    if ((facts.mode & GROUP_AND_OTHERS) !== 0) {
-      throw new NyxError('NYX_HOST_SECRET_EXPOSED', t`${path} is accessible to users other than its owner`, {
-        data: { path },
-        remedy: t`Run chmod 600 ${path}, and change the secret if other users may have read it.`,
-      });
-    }
+    refuseWritableSecret(path, facts);
     return secretValue(await readFile(path, 'utf8'));
   };
 }

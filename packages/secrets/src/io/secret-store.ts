@@ -8,8 +8,15 @@
  */
 import { readdir, readFile, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { isIdentifier } from '@nyx/foundation';
-import { ensureOwnDirectory, isReadFault, LastGood, replaceFile, syncDirectory } from '@nyx/foundation/files';
+import { type Exposure, isIdentifier } from '@nyx/foundation';
+import {
+  ensureOwnDirectory,
+  exposureOf,
+  isReadFault,
+  LastGood,
+  replaceFile,
+  syncDirectory,
+} from '@nyx/foundation/files';
 import { type Static, Type } from 'typebox';
 import { Check } from 'typebox/value';
 import {
@@ -44,6 +51,8 @@ export class SecretStore {
   readonly #known = new Map<string, Known>();
   /** The modification time of each file, at the last look. */
   #modified = new Map<string, number>();
+  /** Who else could use each file, at the last look. */
+  readonly #exposures = new Map<string, Exposure>();
   #saved = serialized(this.#known);
   #queue: Promise<unknown> = Promise.resolve();
   readonly #values = new Map<string, LastGood<string>>();
@@ -96,6 +105,11 @@ export class SecretStore {
     return [...new Set([...this.#known.keys(), ...this.#modified.keys()])].sort().map((name) => this.entry(name));
   }
 
+  /** Returns the names of the files that had this exposure at the last look. */
+  namesWith(exposure: Exposure): string[] {
+    return [...this.#modified.keys()].filter((name) => this.#exposures.get(name) === exposure).sort();
+  }
+
   /** Takes note of the versions that are newer than the known ones. The next `refresh` saves them. */
   learn(entries: readonly SecretEntry[]): void {
     for (const entry of entries) if (entry.version !== '') this.#known.set(entry.name, this.#merged(entry));
@@ -109,11 +123,14 @@ export class SecretStore {
     });
   }
 
-  /** Returns the current values of these secrets with their versions, and omits the others. */
+  /** Returns the current values of these secrets with their versions. Omits the others, and those that `read` refuses. */
   valuesOf(names: readonly string[]): Promise<{ name: string; version: string; text: string }[]> {
     return this.#enqueue(async () => {
       await this.#scan();
-      const held = names.map((name) => this.entry(name)).filter((each) => each.state === 'current' && !each.isRemoved);
+      const trusted = names.filter((name) => this.#exposures.get(name) !== 'writable');
+      const held = trusted
+        .map((name) => this.entry(name))
+        .filter((each) => each.state === 'current' && !each.isRemoved);
       const read = (name: string) => readFile(join(this.#directory, name), 'utf8');
       return Promise.all(held.map(async ({ name, version }) => ({ name, version, text: await read(name) })));
     });
@@ -173,7 +190,10 @@ export class SecretStore {
     for (const name of new Set([...listed, ...this.#modified.keys()])) {
       const beforeMs = this.#modified.get(name);
       const modifiedMs = await stat(join(this.#directory, name)).then(
-        (facts) => (facts.isFile() ? facts.mtimeMs : undefined),
+        (facts) => {
+          this.#exposures.set(name, exposureOf(facts));
+          return facts.isFile() ? facts.mtimeMs : undefined;
+        },
         (error: unknown) => (isReadFault(error) ? beforeMs : undefined),
       );
       if (modifiedMs !== undefined) modified.set(name, modifiedMs);

@@ -12,7 +12,7 @@ import { generateEnvelopeKeys, openKey, sealKey } from '@nyx/foundation/envelope
 import type { GroupHandle } from '@nyx/membership/client';
 import { GroupSurvey } from '@nyx/membership/survey';
 import { type Static, Type } from 'typebox';
-import { secretProblems } from '../core/secret-problems.ts';
+import { exposureProblems, secretProblems } from '../core/secret-problems.ts';
 import { changedAtMs, hasVersion, SecretEntry, valuesFor } from '../core/secret-versions.ts';
 import { isStorableName, SecretStore } from './secret-store.ts';
 
@@ -150,10 +150,14 @@ export class SharedSecrets implements Secrets {
 
   reportProblems(): void {
     const { own, online } = this.#settled;
-    const { nodes, uses, onProblems } = this.#options;
+    const { directory, nodes, uses, onProblems } = this.#options;
     const self = nodes().find(({ id }) => id === this.#survey.node);
     const used = new Set(own.some(({ isRemoved }) => isRemoved) ? uses()?.map(({ secret }) => secret) : []);
-    onProblems(self ? own.flatMap((entry) => secretProblems(self.name, entry, online, used.has(entry.name))) : []);
+    if (!self) return onProblems([]);
+    onProblems([
+      ...own.flatMap((entry) => secretProblems(self.name, entry, online, used.has(entry.name))),
+      ...exposureProblems(self.name, directory, (exposure) => this.#store.namesWith(exposure)),
+    ]);
   }
 
   onChange(listener: () => void): () => void {

@@ -1,0 +1,13 @@
+# Everyone may write the key.
+cluster: nyx
+nodes:
+  nyx-primary:   { id: 1, links: [10.0.1.1, 10.77.1.1] }
+  nyx-secondary: { id: 2, links: [10.0.1.2, 10.77.1.2] }
+key-file: /etc/nyx/writable.key
+fencing:
+  power: { agent: fence_ipmilan, targets: [nyx-primary, nyx-secondary], parameters: { ip: 10.0.9.1, password: { secret: bmc } } }
+resources:
+  nyx-service:
+    group:
+      res_ip:    { agent: ocf:heartbeat:IPaddr2, parameters: { ip: 192.168.2.235, cidr_netmask: 24 } }
+      res_nginx: { agent: ocf:heartbeat:nginx }
