@@ -128,8 +128,7 @@ export async function collectHostFacts(
     hostName: look.host.hostName,
     version: look.version,
     addresses,
-    coupledAddresses: configuration && own ? await coupledAddresses(floatingAddresses(configuration), own) : [],
-    downInterfaces: configuration && own ? await downInterfacesOn(configuration, node) : [],
+    ...(await floatingAddressFacts(configuration, node, own)),
     names: names.flatMap(({ node, addresses }) => (addresses === null ? [] : [{ node, addresses: [...addresses] }])),
     links,
     peers: [...peers],
@@ -154,8 +153,18 @@ export async function collectHostFacts(
   };
 }
 
-const downInterfacesOn = async (configuration: ClusterConfiguration, node: string) =>
-  downInterfaces(neededInterfaces(configuration, node), (await interfacesHere().catch(() => null)) ?? []);
+async function floatingAddressFacts(
+  configuration: ClusterConfiguration | null,
+  node: string,
+  own: ReadonlyMap<string, OwnAddressInterface> | null,
+): Promise<Pick<HostFacts, 'coupledAddresses' | 'downInterfaces'>> {
+  if (!configuration || !own) return { coupledAddresses: [], downInterfaces: [] };
+  const interfaces = (await interfacesHere().catch(() => null)) ?? [];
+  return {
+    coupledAddresses: await coupledAddresses(floatingAddresses(configuration), own),
+    downInterfaces: downInterfaces(neededInterfaces(configuration, node), interfaces),
+  };
+}
 
 const linksOf = (
   addresses: readonly string[],
