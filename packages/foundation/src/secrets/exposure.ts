@@ -2,5 +2,5 @@
 
 export type Exposure = 'private' | 'readable' | 'writable';
 
-/** Returns the shell command that makes the files private, whoever owns them. */
+/** Returns the shell command that makes the files private, also if another user owns them. */
 export const restrictAccess = (paths: string): string => `chown root ${paths} && chmod 0600 ${paths}`;
