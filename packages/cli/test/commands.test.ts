@@ -248,8 +248,41 @@ describe('recover', () => {
       expect(JSON.parse((await bed.ask('recover', '--json')).stdout)).toEqual(make());
     },
   );
+});
 
+describe('recover --use-local-data', () => {
   const LAST_RESORT = ['recover', '--use-local-data=res_ip', '--confirm=nyx-primary'];
+  const document = `cluster: nyx
+nodes: { nyx-primary: { id: 1, links: [10.1.0.1] }, nyx-secondary: { id: 2, links: [10.1.0.2] } }
+fencing: { power: { agent: fence_lab, targets: [nyx-primary, nyx-secondary] } }
+resources:
+  res_ip: { promotable: {}, primitive: { agent: ocf:linbit:drbd, parameters: { drbd_resource: r0 } } }
+  res_nginx: { agent: ocf:heartbeat:nginx }
+`;
+  beforeEach(() => {
+    bed.service.documents = bed.service.documents.map((revision) => ({ ...revision, document }));
+  });
+
+  it.each([
+    ['a mistyped volume', 'res_ip,res_pi', 'nyx-primary', 'res_pi is not a promotable DRBD volume'],
+    ["DRBD's name of the volume", 'r0', 'nyx-primary', 'Name one of these: res_ip'],
+    ['another kind of resource', 'res_nginx', 'nyx-primary', 'res_nginx is not a promotable DRBD volume'],
+    ['a mistyped node', 'res_ip', 'nyx-primary,third', 'no node "third"'],
+  ])('refuses %s before the plain recovery', async (_, volumes, off, reason) => {
+    for (const make of Object.values(recoveries)) {
+      bed.service.evidence = make();
+      const { code, stderr } = await bed.answer([true], 'recover', `--use-local-data=${volumes}`, `--confirm=${off}`);
+      expect([code === 0, bed.service.commands]).toEqual([false, []]);
+      expect(stderr).toContain(reason);
+    }
+  });
+
+  it("shows the host's time, which decides between two uses", async () => {
+    bed.service.show({ at: '2019-02-03T04:05:06.000Z' });
+    const { stdout, stderr } = await bed.answer([false], ...LAST_RESORT);
+    expect(stdout).toContain('at 2019-02-03 04:05 UTC by its clock?');
+    expect(stderr.replace(/\s+/g, ' ')).toMatch(/Configuration changes.*overridden.*later use by their clocks wins/);
+  });
 
   it('gives up no data without a confirmed peer and consent', async () => {
     const declined = await bed.answer([false], ...LAST_RESORT);

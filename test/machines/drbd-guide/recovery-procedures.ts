@@ -50,7 +50,8 @@ async function continueAlone(survivor: Guest, lost: Guest): Promise<void> {
 }
 
 async function discardChanges(discarded: Guest, kept: Guest): Promise<void> {
-  await checkProblem(kept, /split brain.*--discard-my-data/);
+  await checkProblem(kept, /split brain.*back up its disk first.*--discard-my-data/);
+  await enter(discarded, `test -b "$(${inline('drbdadm sh-ll-dev data')})"`);
   await enter(discarded, block('on the node whose changes you discard'));
   if (await hasDrbdState(kept, 'cs:StandAlone')) await enter(kept, block('on the other node, if it is StandAlone'));
 }
@@ -144,7 +145,7 @@ async function causeSplitBrain(active: Guest, idle: Guest): Promise<void> {
   await idle.must(`drbdadm primary --force data && ${scribble('/dev/drbd0')} && drbdadm secondary data`);
   await submitChange(active, 'maintenance', { on: false, resources: ['data'] });
   const since = [active, idle].map(({ consoleOutput }) => consoleOutput.length);
-  await enter(idle, inline('drbdadm connect data'));
+  await enter(idle, 'drbdadm connect data');
   await eventually('the kernel logs a split brain', async () =>
     [active, idle].some(({ consoleOutput }, index) =>
       consoleOutput.includes(inline('Split-Brain detected'), since[index]),

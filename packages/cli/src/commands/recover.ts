@@ -3,8 +3,9 @@
  * output shows the evidence first and the confirming command last. Only `--use-local-data` gives up DRBD data.
  */
 
+import { isPromotable, readConfiguration, replicatedDisks } from '@nyx/config';
 import type { Recovery, StatusView } from '@nyx/contract';
-import { listedInFull, printable } from '@nyx/foundation';
+import { listedInFull, NyxError, printable } from '@nyx/foundation';
 import { CHANGE_OPTIONS, runChange, TIMEOUT_DEFAULT_MS, waitOf } from '../change.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { confirmAction, YES } from '../confirmation.ts';
@@ -15,8 +16,37 @@ import { UsageError } from '../usage-error.ts';
 
 const namesIn = (list: string | null): string[] => (list ?? '').split(',').filter((name) => name !== '');
 
+const toMinute = (isoTime: string): string => `${isoTime.slice(0, 16).replace('T', ' ')} UTC`;
+
+/** The manager refuses an unknown name too, but only after the plain recovery has taken effect. */
+function requireKnownNames(
+  document: string,
+  { nodes }: StatusView,
+  resources: readonly string[],
+  off: readonly string[],
+): void {
+  const read = readConfiguration(document, 'the current configuration');
+  // The last resort must not depend on this program's version, so the manager alone judges a document that it cannot read.
+  if (!read.ok) return;
+  const volumes = replicatedDisks(read.configuration)
+    .map(({ resource }) => resource)
+    .filter((resource) => isPromotable(read.configuration, resource));
+  const unknownVolume = resources.find((resource) => !volumes.includes(resource));
+  if (unknownVolume !== undefined)
+    throw new NyxError('NYX_CLUSTER_UNKNOWN_RESOURCE', `${unknownVolume} is not a promotable DRBD volume.`, {
+      remedy: volumes.length > 0 ? `Name one of these: ${listedInFull(volumes)}.` : 'Omit --use-local-data.',
+    });
+  const unknownNode = off.find((node) => !nodes.some(({ name }) => name === node));
+  if (unknownNode !== undefined)
+    throw new NyxError('NYX_CLUSTER_UNKNOWN_NODE', `The cluster has no node ${JSON.stringify(unknownNode)}.`);
+}
+
 /** Says which writes may be lost, and how the old host can do harm. */
-function dataRisks({ seenBy, overrides }: StatusView, resources: readonly string[], off: readonly string[]): string[] {
+function dataRisks(
+  { at, seenBy, overrides }: StatusView,
+  resources: readonly string[],
+  off: readonly string[],
+): string[] {
   const peers = listedInFull(off);
   const losses = resources.map((resource) => {
     const claim = overrides.find((each) => each.kind === 'promotion' && each.resource === resource);
@@ -24,13 +54,15 @@ function dataRisks({ seenBy, overrides }: StatusView, resources: readonly string
     if (claim?.node === seenBy)
       return `${resource} loses all writes that ${peers} has made alone. If you are repeating this command, its first warning still applies.`;
     return claim
-      ? `${resource} loses all writes that ${claim.node} has made alone, since about ${claim.at.slice(0, 16).replace('T', ' ')} UTC.`
+      ? `${resource} loses all writes that ${claim.node} has made alone, since about ${toMinute(claim.at)}.`
       : `${resource} loses any writes that ${peers} made after its last contact with ${seenBy}. Nyx cannot tell whether there are any.`;
   });
   return [
     ...losses,
+    `Configuration changes that ${peers} has made alone are overridden.`,
     `When ${peers} reconnects, DRBD can erase those extra writes on its disk too.`,
     `${peers} must not boot without a connection to ${seenBy}, because it could then run the service a second time.`,
+    `If you use this option on both hosts, the later use by their clocks wins. The clock of ${seenBy} shows ${toMinute(at)}. If that is wrong, set it first.`,
   ];
 }
 
@@ -44,8 +76,10 @@ async function useLocalData(context: CommandContext, options: GivenOptions): Pro
       'Verify that the peer is powered off now, even if it was fenced. Then pass --confirm=NODE --use-local-data=VOLUME.',
     );
   const status = await api.status();
+  requireKnownNames((await api.configuration()).document, status, resources, off);
   for (const risk of dataRisks(status, resources, off)) terminal.note(printable(risk));
-  if (!(await confirmAction(context, options, `Continue with the data on ${status.seenBy}?`))) {
+  const question = `Continue with the data on ${status.seenBy}, at ${toMinute(status.at)} by its clock?`;
+  if (!(await confirmAction(context, options, question))) {
     terminal.note('Nothing was changed.');
     return EXIT.refused;
   }

@@ -438,7 +438,7 @@ export class Replica {
     const isOutdated =
       source?.component.ringSeq !== own.ringSeq ||
       source.component.change !== own.change ||
-      source.component.dataChoices !== own.dataChoices ||
+      source.component.lastDataChoiceMs !== own.lastDataChoiceMs ||
       source.component.recoveries !== own.recoveries;
     const replica = { state: this.state, isLive: this.#historyId !== null };
     const diverged = source && divergenceOf(replica, source, this.#environment.digest);

@@ -87,6 +87,12 @@ export function redundancyAdvice(copies: readonly ReplicaStatus[]): Pick<Problem
       causes: [t`The resynchronization is paused at ${target.donePercent} %.`],
       nextStep: nextStepOf(t`Unless it waits for another volume, run on both nodes: drbdadm resume-sync all`),
     };
+  if (copies.some(({ connection }) => connection === 'StandAlone'))
+    return {
+      nextStep: nextStepOf(
+        t`Choose the replica whose changes you can lose, and back up its disk. Only then reconnect the replicas, and wait until they have synchronized.`,
+      ),
+    };
   const nodes = [...new Set(copies.map(({ node }) => node))];
   if (nodes.length > 1 && copies.every(({ connection }) => connection === 'Connecting'))
     return { nextStep: nextStepOf(connectionAdvice(nodes)) };
@@ -101,7 +107,10 @@ export function redundancyAdvice(copies: readonly ReplicaStatus[]): Pick<Problem
   };
 }
 
-/** DRBD does not reconnect after a split brain, because that would discard the changes on one replica. */
+/**
+ * DRBD does not reconnect after a split brain, because that would discard the changes on one replica. A plain `connect` is
+ * no harmless test: if a node was promoted since the last attempt, `after-sb-1pri` overwrites the other disk at once.
+ */
 function splitBrainWarnings(
   { state }: StatusInput,
   { resource, primitive, name }: ReplicatedDisk,
@@ -115,7 +124,7 @@ function splitBrainWarnings(
     warning(
       'NYX_CLUSTER_DATA_PARTED',
       t`replication of ${resource} has stopped, possibly after a split brain: ${listedInFull(changes)}`,
-      t`Run drbdadm connect ${name} on each node that is StandAlone. Only if the kernel then logs a split brain, choose the node whose changes you discard (it must not be promoted). On that node, run: drbdadm disconnect ${name}; drbdadm connect --discard-my-data ${name}. On the other node, run: drbdadm connect ${name}`,
+      t`Choose the node whose changes you discard (it must not be promoted), and back up its disk first. Any reconnection can erase those changes, also after a reboot or a standby. Then, on that node, run: drbdadm disconnect ${name}; drbdadm connect --discard-my-data ${name}. On the other node, run: drbdadm connect ${name}`,
     ),
   ];
 }

@@ -3,7 +3,7 @@ import type { Summary } from '../../src/replicated/messages/messages.ts';
 
 export const NODES = ['alpha', 'beta', 'gamma'].map((name, index) => ({ name, id: index + 1, votes: 1 }));
 export const component = (ringSeq: number, ...members: string[]): Summary['component'] => ({
-  dataChoices: 0,
+  lastDataChoiceMs: 0,
   recoveries: 0,
   ringSeq,
   change: 0,

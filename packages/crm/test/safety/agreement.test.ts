@@ -35,7 +35,7 @@ it.each<[string, Changes, Changes]>([
     placed({ majority: { ringSeq: 2, change: 0 } }),
     placed({ majority: { ringSeq: 1, change: 5 } }),
   ],
-  ['the chosen data', placed({ dataChoices: 1 }), placed({ recoveries: 2, ringSeq: 5 })],
+  ['the chosen data', placed({ lastDataChoiceMs: 1 }), placed({ recoveries: 2, ringSeq: 5 })],
   ['the later recovery', placed({ recoveries: 2 }), placed({ recoveries: 1, ringSeq: 5 })],
   ['the later record', placed({ change: 1 }), LIVE],
   ['a live replica', { ...LIVE, hasFault: true }, { revision: 99 }],
@@ -218,7 +218,7 @@ it.each([
   [5, 2, true, { ringSeq: 5, change: 3, majority: { ringSeq: 5, change: 3 } }],
   [4, 9, false, { ringSeq: 5, change: 3, majority: { ringSeq: 5, change: 0 } }],
 ])('the record of ring %i and change %i sorts after its predecessor', (ringSeq, change, isOfMajority, expected) => {
-  const latest = { ...component(5), change: 2, dataChoices: 1, recoveries: 2 };
+  const latest = { ...component(5), change: 2, lastDataChoiceMs: 1, recoveries: 2 };
   const next = nextComponent(latest, { ringSeq, change, recoveries: 1, members: ['alpha'] }, isOfMajority);
-  expect(next).toEqual({ ...expected, dataChoices: 1, recoveries: 3, members: ['alpha'] });
+  expect(next).toEqual({ ...expected, lastDataChoiceMs: 1, recoveries: 3, members: ['alpha'] });
 });

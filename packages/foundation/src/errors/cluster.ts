@@ -357,7 +357,7 @@ export const CLUSTER_ERRORS = {
     meaning:
       'A replicated disk is no longer replicating: both nodes wrote to it while disconnected (split brain), or it was disconnected manually.',
     remedy:
-      "Reconnect it with drbdadm connect NAME. If DRBD then logs a split brain, decide which node's writes to discard, as described in docs/guides/drbd.md.",
+      "Decide which node's writes to discard, and back up its disk, because any reconnection can erase them. Then reconnect as described in docs/guides/drbd.md.",
   },
   NYX_CLUSTER_KEY_ROTATION_DUE: {
     meaning: 'A host was replaced or restored, and a node still accepts the cluster key of the old host.',

@@ -175,3 +175,73 @@ it('the choice of the local data outlasts the return of a host that was recovere
   run.runUntil(() => diverged().length > 0, 'the histories have met');
   expect(diverged()).toEqual([active.name]);
 });
+
+describe('of two hosts that have each continued with their own data', () => {
+  type Step = 'chooses' | 'loses a year';
+
+  /** Boots and recovers each host alone for its steps, and then both. Returns the holder of the claim on each host. */
+  function holdersAfter(turns: readonly (readonly [string, ...Step[]])[]) {
+    const run = new ReferenceCluster('bmc', 'node-1');
+    const { cluster, behavior } = run;
+    for (const host of cluster.hosts) {
+      behavior.devices.set(host.name, parseFenceRun(['fails']));
+      behavior.brokenDevices.add(host.name);
+      cluster.cutPower(host, 'blackout');
+    }
+    for (const [name, ...steps] of turns) {
+      const host = cluster.host(name);
+      const confirm = cluster.hosts.flatMap((each) => (each === host ? [] : each.name));
+      cluster.boot(host);
+      run.runFor(25_000);
+      run.ask({ type: 'recover', confirm }, name);
+      run.runFor(5000);
+      for (const step of steps) {
+        if (step === 'loses a year') host.clockSkewMs -= 365 * 86_400_000;
+        if (step !== 'chooses') continue;
+        const request = run.ask({ type: 'use-local-data', resources: ['data'], confirm }, name);
+        run.runFor(3000);
+        expect(request.answer).toHaveProperty('acceptance');
+      }
+      cluster.cutPower(host, 'test action');
+    }
+    // The model of DRBD cannot give up data, so the disks stay apart.
+    run.volume.isLinkBroken = true;
+    for (const host of cluster.hosts) cluster.boot(host);
+    run.runUntil(
+      () => cluster.hosts.every(({ manager }) => (manager?.core.state.divergences.length ?? 0) > 0),
+      'the histories have met',
+    );
+    return cluster.hosts.map(({ manager }) => manager?.core.state.committed.overrides[0]?.node);
+  }
+
+  it.each<[string, Parameters<typeof holdersAfter>[0], string]>([
+    [
+      'the later wins over a repeated choice',
+      [
+        ['node-1', 'chooses', 'chooses'],
+        ['node-2', 'chooses'],
+      ],
+      'node-2',
+    ],
+    ['the later wins over more boots', [['node-2', 'chooses'], ['node-2'], ['node-1', 'chooses']], 'node-1'],
+    [
+      'the first wins if it chooses again',
+      [
+        ['node-1', 'chooses'],
+        ['node-2', 'chooses', 'chooses', 'chooses'],
+        ['node-1', 'chooses'],
+      ],
+      'node-1',
+    ],
+    [
+      'a clock that was set back undoes no choice',
+      [
+        ['node-1', 'chooses'],
+        ['node-2', 'chooses', 'loses a year', 'chooses'],
+      ],
+      'node-2',
+    ],
+  ])('%s', (_, turns, holder) => {
+    expect(holdersAfter(turns)).toEqual([holder, holder]);
+  });
+});

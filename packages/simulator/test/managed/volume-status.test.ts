@@ -42,6 +42,13 @@ it.each<[string, Parameters<typeof statusWith>, RegExp]>([
   expect(problems).not.toMatch(/Reconnect|split brain/);
 });
 
+it('after a split brain, every step asks for the choice and a backup before it reconnects', () => {
+  const problems = statusWith('Outdated', { connection: 'StandAlone', differingKib: 4 })?.verdict.problems ?? [];
+  const steps = problems.map(({ nextStep }) => nextStep?.text ?? '').filter((text) => /connect/i.test(text));
+  expect(steps.join()).toContain('--discard-my-data');
+  for (const text of steps) expect(text.split(/connect/i)[0]).toMatch(/^Choose .* back up/);
+});
+
 it('a verification is shown, and is no problem', () => {
   expect(statusWith('UpToDate', { verifying: true })).toMatchObject({
     verdict: { problems: [] },

@@ -70,9 +70,9 @@ const comparePlaces = (left: Place, right: Place): number => left.ringSeq - righ
 
 export const hadMajority = (record: ComponentRecord): boolean => comparePlaces(record, record.majority) === 0;
 
-/** A node whose data was given up loses, however often it was recovered without its peer. */
+/** A node whose data was given up last loses, however often it was recovered without its peer. */
 const compareInterventions = (left: ComponentRecord, right: ComponentRecord): number =>
-  left.dataChoices - right.dataChoices || left.recoveries - right.recoveries;
+  left.lastDataChoiceMs - right.lastDataChoiceMs || left.recoveries - right.recoveries;
 
 /**
  * Orders primary partition records: the replica with the later record wins. Nodes that an operator forced to continue
@@ -87,14 +87,14 @@ export const compareComponents = (left: ComponentRecord, right: ComponentRecord)
  */
 export function nextComponent(
   latest: ComponentRecord,
-  next: Omit<ComponentRecord, 'majority' | 'dataChoices'>,
+  next: Omit<ComponentRecord, 'majority' | 'lastDataChoiceMs'>,
   isOfMajority: boolean,
 ): ComponentRecord {
   const isLater = comparePlaces(next, latest) > 0;
   const place = isLater ? next : { ringSeq: latest.ringSeq, change: latest.change + 1 };
   const { ringSeq, change } = place;
   return {
-    dataChoices: latest.dataChoices,
+    lastDataChoiceMs: latest.lastDataChoiceMs,
     recoveries: latest.recoveries + next.recoveries,
     ringSeq,
     change,

@@ -64,8 +64,11 @@ export const BootstrapRecord = ReadonlyFields({ digest: Text, author: Text, docu
  * `compareComponents` in `agreement/primary-component.ts` defines the order of these records.
  */
 export const ComponentRecord = ReadonlyFields({
-  /** How often an operator has given up the DRBD data of the absent peer. Counted only with two nodes. */
-  dataChoices: Count,
+  /**
+   * When an operator last gave up the DRBD data of the absent peer, by the wall clock of the host that continued, or 0.
+   * It rises with each choice, even if that clock was set back. Set only with two nodes.
+   */
+  lastDataChoiceMs: Count,
   /** How often an operator has forced the cluster to continue without nodes that may have a newer state. */
   recoveries: Count,
   /** The ring in which the partition formed. A node never joins a ring with a lower number than its previous one. */

@@ -381,7 +381,7 @@ export function emptyState(): ClusterState {
     },
     primary: {
       component: {
-        dataChoices: 0,
+        lastDataChoiceMs: 0,
         recoveries: 0,
         ringSeq: 0,
         change: 0,

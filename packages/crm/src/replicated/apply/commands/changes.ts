@@ -174,12 +174,16 @@ export function draftOverrides(context: CommandContext, command: OverrideCommand
 /**
  * Proposes the new claims, and makes this history win when the old host returns. That host's history has its own claim, and
  * would promote the data that was given up. With more than two nodes, the majority already decides between histories.
+ *
+ * If both hosts have chosen, each while the other was off, only their wall clocks can tell which choice came last.
  */
 export function applyLocalData(context: ApplyContext, message: CommandMessage<CommandOf<'use-local-data'>>): void {
   applyChange(context, message, draftLocalData);
   const { primary, proposals } = context.state;
-  if (context.configuration?.quorum.twoNode && proposals.some(({ commandId }) => commandId === message.commandId))
-    primary.component = { ...primary.component, dataChoices: primary.component.dataChoices + 1 };
+  const isProposed = proposals.some(({ commandId }) => commandId === message.commandId);
+  if (!isProposed || !context.configuration?.quorum.twoNode) return;
+  const lastDataChoiceMs = Math.max(primary.component.lastDataChoiceMs + 1, Math.floor(context.writer.epochMs));
+  primary.component = { ...primary.component, lastDataChoiceMs };
 }
 
 /** The claims change hands in one step, so an old host that returns is never promoted before it has resynchronized. */
