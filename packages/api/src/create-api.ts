@@ -19,6 +19,7 @@ import { auditRoutes } from './routes/audit-routes.ts';
 import { certificateRoutes } from './routes/certificate-routes.ts';
 import { configurationRoutes } from './routes/configuration-routes.ts';
 import { doctorRoutes } from './routes/doctor-routes.ts';
+import { drbdRoutes } from './routes/drbd-routes.ts';
 import { entryRoutes } from './routes/entry-routes.ts';
 import { agentRoutes, testRoutes } from './routes/equipment-routes.ts';
 import { eventRoutes } from './routes/event-routes.ts';
@@ -143,6 +144,7 @@ const ROUTE_PLUGINS = [
   maintenanceRoutes,
   resourceRoutes,
   logRoutes,
+  drbdRoutes,
   eventRoutes,
   configurationRoutes,
   entryRoutes,

@@ -190,6 +190,7 @@ const GOOD: readonly (InjectOptions & { method: 'GET' | 'POST' | 'PUT' | 'DELETE
   { method: 'GET', url: '/healthz/res_ip' },
   { method: 'GET', url: '/healthz/res_ip/unpromoted?unmonitored=last-known' },
   { method: 'GET', url: '/api/v1/resources/res_ip/logs?lines=5' },
+  { method: 'GET', url: '/api/v1/drbd/layouts' },
   { method: 'GET', url: '/metrics' },
 ];
 

@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { drbdLayoutsIn } from '@nyx/config';
 import { expect, onTestFinished, test } from 'vitest';
 import {
   agentParameters,
@@ -11,7 +12,7 @@ import {
   requireMountPoint,
   requireService,
 } from './commands/replicate.ts';
-import { type DiskHost, prepareReplica } from './replicated-disk.ts';
+import { type DiskHost, prepareReplica, type ReplicaRequest } from './replicated-disk.ts';
 
 const ADDRESSES = { alpha: '10.77.1.1', beta: '10.77.1.2' };
 const LINK = '/dev/disk/by-path/pci-0000:00:05.0';
@@ -20,6 +21,8 @@ interface Host {
   /** The version code of the loaded kernel module, or 0. The installed module is version 9. */
   loaded: string;
   isKernelSet?: true;
+  /** The host's manager does not answer. */
+  isSilent?: true;
   files: Record<string, string>;
   /** Signatures that were on the disk before the test, as `wipefs` lists them. */
   contents: string;
@@ -84,16 +87,21 @@ class Pair {
     this.#hosts.get(name)?.metadata.add('mkfs fails once');
   }
 
-  prepare = (name: string, change: object = {}) =>
-    prepareReplica(this.host(name), {
+  prepare(name: string, change: Partial<ReplicaRequest> = {}) {
+    const { addresses = ADDRESSES } = change;
+    const [node = '', other] = [...this.#hosts].find(([each]) => each !== name) ?? [];
+    const layouts = !other || other.isSilent ? null : Object.values(other.files).flatMap(drbdLayoutsIn);
+    return prepareReplica(this.host(name), {
       name: 'data',
       device: '/dev/sdb',
-      addresses: ADDRESSES,
+      addresses,
+      peer: { node, address: Object.entries(addresses).find(([each]) => each === node)?.[1] ?? '', layouts },
       overwrite: false,
       isInUse: false,
       hasPeerData: true,
       ...change,
     });
+  }
 }
 
 function answer(own: Host, other: Host, program: string, words: readonly string[]): string {
@@ -311,6 +319,24 @@ const DRBDADM = '/sbin/drbdadm';
 const IPV6 = { alpha: 'fd00::1', beta: 'fd00::2' };
 const CALLS_OF_9 = [/new-resource data 1 .*--auto-promote=no/, /new-peer data 0 .*--fencing=resource-and-stonith/];
 
+/** Returns the commands with which the real `drbdadm` would start the resource `data` on `host`. */
+function callsFor(text: string, host: string, version: string): string {
+  const directory = mkdtempSync(join(tmpdir(), 'nyx-drbdadm-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  writeFileSync(join(directory, 'drbd.conf'), `global { usage-count no; disable-ip-verification; }\n${text}`);
+  const program = version.startsWith('9') ? DRBDADM : '/lib/drbd/drbdadm-84';
+  const { status, stdout, stderr } = spawnSync(
+    program,
+    ['-c', join(directory, 'drbd.conf'), '--dry-run', 'up', 'data'],
+    {
+      encoding: 'utf8',
+      env: { PATH: '/sbin:/bin', __DRBD_NODE__: host, DRBD_DRIVER_VERSION_OVERRIDE: version },
+    },
+  );
+  expect(status, stderr).toBe(0);
+  return stdout;
+}
+
 test.skipIf(!existsSync(DRBDADM)).each([
   ['8.4.11', '0x08040b', ADDRESSES, [/attach .*--fencing=resource-and-stonith/]],
   ['9.2.12', '0x09020c', ADDRESSES, CALLS_OF_9],
@@ -320,19 +346,7 @@ test.skipIf(!existsSync(DRBDADM)).each([
   pair.restart('beta', { loaded });
   await pair.prepare('beta', { addresses, device: LINK });
   const { data = '' } = await pair.host('beta').resourceFiles();
-  const directory = mkdtempSync(join(tmpdir(), 'nyx-drbdadm-'));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
-  writeFileSync(join(directory, 'drbd.conf'), `global { usage-count no; disable-ip-verification; }\n${data}`);
-  const program = version.startsWith('9') ? DRBDADM : '/lib/drbd/drbdadm-84';
-  const { status, stdout, stderr } = spawnSync(
-    program,
-    ['-c', join(directory, 'drbd.conf'), '--dry-run', 'up', 'data'],
-    {
-      encoding: 'utf8',
-      env: { PATH: '/sbin:/bin', __DRBD_NODE__: 'beta', DRBD_DRIVER_VERSION_OVERRIDE: version },
-    },
-  );
-  expect(status, stderr).toBe(0);
+  const stdout = callsFor(data, 'beta', version);
   for (const call of [...calls, LINK, '--verify-alg=sha256', '--shared-secret=secret']) expect(stdout).toMatch(call);
   expect(data.includes('never been run')).toBe(version.startsWith('9'));
 });
@@ -343,4 +357,98 @@ test('the first host initializes a volume that the second host has left to it', 
   expect(await pair.prepare('beta', { isLeftToPeer: async () => true })).toMatchObject({ isReady: false });
   expect(await pair.prepare('alpha', { isLeftToPeer: async () => false })).toMatchObject({ isReady: true });
   expect(pair.done.filter((line) => line.includes('primary'))).toEqual(['alpha: drbdadm primary --force data']);
+});
+
+const REVERSED = { beta: ADDRESSES.beta, alpha: ADDRESSES.alpha };
+const LOGS = { name: 'logs', device: '/dev/sdc' };
+
+/** Returns a pair in which alpha has `data` and `logs` for DRBD 9, and beta is new. `edit` changes alpha's file of `data`. */
+async function withNewHost(edit = (text: string) => text): Promise<Pair> {
+  const pair = new Pair();
+  pair.restart('alpha', { loaded: '0x090212' });
+  await pair.prepare('alpha');
+  await pair.prepare('alpha', LOGS);
+  const { data = '' } = await pair.host('alpha').resourceFiles();
+  await pair.host('alpha').writeResourceFile('data', edit(data));
+  pair.restart('beta', { loaded: '0x090212' });
+  return pair;
+}
+
+test.each([true, false])(
+  'a host gets the values of its peer in any order of volumes and nodes (in use: %s)',
+  async (isInUse) => {
+    const pair = await withNewHost();
+    const before = await pair.host('alpha').resourceFiles();
+    for (const volume of [LOGS, {}]) {
+      await pair.prepare('beta', { ...volume, addresses: REVERSED, isInUse });
+      pair.restart('beta', { hasFiles: false });
+    }
+    const lines = (files: typeof before) => [files.data, files.logs].map((text) => text?.split('\n').toSorted());
+    expect(lines(await pair.host('beta').resourceFiles())).toEqual(lines(before));
+    expect(await pair.host('alpha').resourceFiles()).toEqual(before);
+  },
+);
+
+test.skipIf(!existsSync(DRBDADM)).each<[string, (text: string) => string]>([
+  ['as it was written', (text) => text],
+  ['with other node IDs', (text) => text.replace('node-id 0', 'node-id 5')],
+  ['without node IDs', (text) => text.replaceAll(/node-id \d;/g, '')],
+  ['with a port for each host', (text) => text.replace('2:7788', '2:7900').replace('1:7788', '1:7901')],
+  ['with another device', (text) => text.replace('device /dev/drbd0', '# device /dev/drbd9;\n device minor 7')],
+  ['with a device for each host', (text) => text.replace('on beta {', 'on beta { device /dev/drbd4;')],
+])("drbdadm starts a new host as the peer's file describes it: %s", async (_, edit) => {
+  const pair = await withNewHost(edit);
+  await pair.prepare('beta', { addresses: REVERSED, isInUse: true });
+  const { data = '' } = await pair.host('alpha').resourceFiles();
+  expect(callsFor((await dataFile(pair)) ?? '', 'beta', '9.2.18')).toBe(callsFor(data, 'beta', '9.2.18'));
+});
+
+const fileOf = (name: string, minor: number, port: number): string =>
+  `resource ${name} { device /dev/drbd${minor}; disk /dev/sdb;
+    on alpha { node-id 0; address 10.77.1.1:${port}; } on beta { node-id 1; address 10.77.1.2:${port}; } }`;
+
+test.each<[string, Partial<Host>, Partial<Host>, string]>([
+  ['the peer does not answer', { isSilent: true }, {}, 'alpha does not answer'],
+  ['the peer has lost its file', { files: {} }, {}, 'alpha has no DRBD resource file'],
+  [
+    'the peer uses another link',
+    { files: { data: fileOf('data', 0, 7788).replaceAll('77.1', '77.2') } },
+    {},
+    'different link',
+  ],
+  ['another resource has the device', {}, { files: { old: fileOf('old', 0, 7800) } }, 'resource old has that device'],
+  [
+    'another resource has the port',
+    {},
+    { files: { old: fileOf('old', 5, 7788) } },
+    'resource old has that device or port',
+  ],
+  ['its own file has another device', {}, { files: { data: fileOf('data', 1, 7788) } }, 'alpha expects /dev/drbd0'],
+  ['its own file has another port', {}, { files: { data: fileOf('data', 0, 7789) } }, 'alpha at port 7788'],
+  [
+    'its own file has other node IDs',
+    {},
+    { files: { data: fileOf('data', 0, 7788).replace('id 1', 'id 2') } },
+    'node-id 1',
+  ],
+])('refuses before it touches the disk if %s', async (_, alpha, beta, reason) => {
+  const pair = await withNewHost();
+  pair.restart('alpha', alpha);
+  pair.restart('beta', { contents: 'ext4\n', ...beta });
+  await expect(pair.prepare('beta', { isInUse: true, overwrite: true })).rejects.toThrow(reason);
+  expect([pair.done, await pair.host('beta').resourceFiles()]).toEqual([[], beta.files ?? {}]);
+});
+
+test('a new volume gets a device and a port that are free on both hosts', async () => {
+  const pair = new Pair();
+  pair.restart('alpha', { files: { one: fileOf('one', 0, 7800) } });
+  pair.restart('beta', { files: { two: fileOf('two', 9, 7789) } });
+  expect(await pair.prepare('alpha')).toMatchObject({ device: '/dev/drbd2' });
+});
+
+test('an existing file is accepted in any order of the nodes, and without an answer of the peer', async () => {
+  const pair = await replicated();
+  pair.restart('alpha', { isSilent: true });
+  expect(await pair.prepare('beta', { addresses: REVERSED, isInUse: true })).toMatchObject({ device: '/dev/drbd0' });
+  expect(pair.done).toEqual([]);
 });

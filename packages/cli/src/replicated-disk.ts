@@ -3,7 +3,15 @@
  * and the second host to run it creates the file system. Running it again resumes after an interruption. Existing data
  * is overwritten only on explicit request.
  */
+import { drbdLayoutsIn } from '@nyx/config';
 import { NyxError } from '@nyx/foundation';
+import {
+  differentLayout,
+  existingPlacement,
+  missingPlacement,
+  type Placement,
+  type PlacementRequest,
+} from './replica-placement.ts';
 
 /** The host operations that the procedure needs. */
 export interface DiskHost {
@@ -23,19 +31,10 @@ export interface DiskHost {
   pause(): Promise<void>;
 }
 
-export interface ReplicaRequest {
-  /** The DRBD resource name. */
-  readonly name: string;
+export interface ReplicaRequest extends PlacementRequest {
   /** The backing disk, partition or logical volume. */
   readonly device: string;
-  /** The replication address of each of the two hosts, by host name. */
-  readonly addresses: Readonly<Record<string, string>>;
   readonly overwrite: boolean;
-  /**
-   * True if the cluster already manages the DRBD volume. In that case the setup never initializes the volume's
-   * contents.
-   */
-  readonly isInUse: boolean;
   /** Asked before this host initializes the volume. If it resolves with true, the volume is left to the other host. */
   readonly isLeftToPeer?: () => Promise<boolean>;
   /** True if the cluster knows the other replica to be complete and not outdated, so that this host's disk may be replaced. */
@@ -57,23 +56,13 @@ export const DRBD_9_UNTESTED =
   'Nyx has never been run with the DRBD 9 kernel module. Test a failover before you rely on it.';
 
 const FENCING = 'fencing resource-and-stonith;';
-const FIRST_PORT = 7788;
 /** How many times to check whether the peer has connected. */
 const LOOKS = 20;
 const NOTHING_WRITTEN = 'Inconsistent/Inconsistent';
 
-const minorIn = (text: string): number => Number(/^\s*device \/dev\/drbd(\d+);/m.exec(text)?.[1] ?? Number.NaN);
-
 const DISK_SETTING = /(?<=^[^#\n]*)(?<![\w-])disk\s+"?(\/[^";\s]+)"?\s*;/gm;
 
 const diskSetting = (device: string): string => (/^[\w/.-]+$/.test(device) ? `disk ${device};` : `disk "${device}";`);
-
-function freeMinor(files: Readonly<Record<string, string>>): number {
-  const taken = new Set(Object.values(files).map(minorIn));
-  let minor = 0;
-  while (taken.has(minor)) minor += 1;
-  return minor;
-}
 
 /** Returns the major version of the loaded kernel module, or else of the module that would be loaded. */
 async function moduleVersion(host: DiskHost): Promise<8 | 9> {
@@ -84,16 +73,16 @@ async function moduleVersion(host: DiskHost): Promise<8 | 9> {
 
 /** Returns this host's DRBD resource file. `docs/guides/drbd.md` explains each setting. */
 export function resourceText(
-  { name, device, addresses }: Pick<ReplicaRequest, 'name' | 'device' | 'addresses'>,
-  minor: number,
+  { name, device }: Pick<ReplicaRequest, 'name' | 'device'>,
+  { minor, endpoints }: Placement,
   version: 8 | 9,
   secret: string,
 ): string {
   const only = (wanted: 8 | 9, text: string): string => (version === wanted ? text : '');
-  const hosts = Object.entries(addresses).map(
-    ([host, address], index) =>
-      `  on ${host} { ${only(9, `node-id ${index}; `)}address ${address.includes(':') ? `ipv6 [${address}]` : address}:${FIRST_PORT + minor}; }\n`,
-  );
+  const hosts = endpoints.map(({ host, address, port, nodeId }) => {
+    const id = nodeId === null ? '' : only(9, `node-id ${nodeId}; `);
+    return `  on ${host} { ${id}address ${address.includes(':') ? `ipv6 [${address}]` : address}:${port}; }\n`;
+  });
   return `${only(9, `# ${DRBD_9_UNTESTED}\n`)}resource ${name} {
   device /dev/drbd${minor};
   ${diskSetting(device)}
@@ -112,12 +101,6 @@ ${hosts.join('')}}
 `;
 }
 
-/**
- * Extracts the `device` and `address` settings from a DRBD resource file. Only these and the disk are compared with the
- * requested setup, so the operator may change all others.
- */
-const placesIn = (text: string): string => text.match(/\b(?:device|address) [^{;\n]+;/g)?.join() ?? '';
-
 /** Returns the signatures found on a disk, such as `ext4`. */
 const contentsOf = async (host: DiskHost, device: string): Promise<readonly string[]> =>
   (await host.ask('wipefs', ['--noheadings', '--output', 'TYPE', device])).split(/\s+/).filter(Boolean);
@@ -129,24 +112,15 @@ interface KnownFile {
   readonly hasDisk: boolean;
 }
 
-/** Throws unless the file differs from `expected` at most in a disk that `mayReplace` allows to be replaced. */
+/** Throws unless the file names one disk: the requested one, or any if `mayReplace` is set. */
 async function checkedFile(
   host: DiskHost,
   { name, device }: ReplicaRequest,
   text: string,
-  expected: string,
   mayReplace: boolean,
 ): Promise<KnownFile> {
   const [disk, ...others] = [...text.matchAll(DISK_SETTING)].map(([, path]) => path);
-  if (disk === undefined || others.length > 0 || placesIn(text) !== placesIn(expected))
-    throw new NyxError(
-      'NYX_CLI_FILE_EXISTS',
-      `/etc/drbd.d/${name}.res already exists for a different link or layout.`,
-      {
-        remedy:
-          'Use --link to select the link in the existing DRBD resource file, or choose another name with --name. If no volume uses the file, delete it.',
-      },
-    );
+  if (disk === undefined || others.length > 0) throw differentLayout(name);
   const hasDisk = ((await host.deviceOf(disk)) ?? disk) === ((await host.deviceOf(device)) ?? device);
   if (hasDisk || mayReplace) return { text, hasDisk };
   throw new NyxError('NYX_CLI_FILE_EXISTS', `/etc/drbd.d/${name}.res already exists for the disk ${disk}.`, {
@@ -233,15 +207,18 @@ export async function prepareReplica(host: DiskHost, wanted: ReplicaRequest): Pr
   const { name } = wanted;
   const files = await host.resourceFiles();
   const known = files[name];
-  const minor = known === undefined ? freeMinor(files) : minorIn(known);
+  const placement =
+    known === undefined
+      ? missingPlacement(wanted, Object.values(files).flatMap(drbdLayoutsIn))
+      : existingPlacement(wanted, drbdLayoutsIn(known));
   const version = await moduleVersion(host);
-  const textWith = (secret: string): string => resourceText(wanted, minor, version, secret);
-  const device = `/dev/drbd${minor}`;
+  const textWith = (secret: string): string => resourceText(wanted, placement, version, secret);
+  const device = `/dev/drbd${placement.minor}`;
   const states = await diskStatesOf(host, name);
   const isUp = states !== null;
   const isAttached = isUp && !states.startsWith('Diskless/');
   const mayReplace = wanted.isInUse && !isAttached;
-  const file = known === undefined ? null : await checkedFile(host, wanted, known, textWith(''), mayReplace);
+  const file = known === undefined ? null : await checkedFile(host, wanted, known, mayReplace);
   if (isUp && known === undefined) {
     throw new NyxError('NYX_CLI_FILE_EXISTS', `The DRBD resource ${name} is already defined in another file.`, {
       remedy: 'Choose another name with --name.',

@@ -69,6 +69,14 @@ export {
   WATCHDOG_TIMEOUT_MS,
 } from './model/defaults.ts';
 export {
+  argumentOf,
+  type DrbdStatement,
+  drbdLayoutsIn,
+  parseDrbdConf,
+  statementsIn,
+  withKeyword,
+} from './model/drbd-conf.ts';
+export {
   conditionalSettings,
   managesSomething,
   type PlacedPrimitive,

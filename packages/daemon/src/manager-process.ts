@@ -41,6 +41,7 @@ import { cryptographicRandom, monotonicClock, wallClock } from './clocks.ts';
 import { layOutPrograms } from './cluster-programs.ts';
 import type { DaemonOptions } from './command-line.ts';
 import { DrbdWatch } from './disk/drbd-watch.ts';
+import { shareDrbdLayouts } from './disk/share-drbd-layouts.ts';
 import { startDoctor } from './doctor.ts';
 import { equipmentOf } from './equipment.ts';
 import { watchHandlers } from './handover/drbd-handlers.ts';
@@ -202,6 +203,7 @@ async function serveApi({
     createReport: (hours) => createReport(join(runDirectory, 'ring.sock'), hours),
     shareAuditTrail: auditSurvey(ring, log),
     askResourceLogs: await logs.share(ring, log),
+    askDrbdLayouts: await shareDrbdLayouts(ring, () => manager.configuration() ?? local.configuration, log),
     equipment: equipmentOf({
       manager,
       agents: { ...agents, alerts: withConsoleLink(agents, local, () => manager) },

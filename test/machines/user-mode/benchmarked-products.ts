@@ -3,6 +3,7 @@
  * product's default timing. Only the operations' timeouts and intervals are longer, because a guest is slow.
  */
 import { stringify } from 'yaml';
+import { newPlacement } from '../../../packages/cli/src/replica-placement.ts';
 import { resourceText } from '../../../packages/cli/src/replicated-disk.ts';
 import { isServing } from '../../../tools/lab/cluster-session.ts';
 import { cibWith, corosyncConf, fenceDevice, notOnItself, parametersOf } from '../../../tools/lab/pacemaker.ts';
@@ -35,12 +36,8 @@ const SERVICE = [
 
 /** The DRBD resource file that `nyxctl replicate` writes. */
 const DRBD_RESOURCE = resourceText(
-  {
-    name: 'data',
-    device: DATA_DISK,
-    addresses: Object.fromEntries(NODES.map(({ name, links }) => [name, `${links[0]}`])),
-  },
-  0,
+  { name: 'data', device: DATA_DISK },
+  newPlacement(Object.fromEntries(NODES.map(({ name, links }) => [name, `${links[0]}`])), []),
   8,
   'benchmark',
 );

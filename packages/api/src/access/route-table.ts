@@ -84,6 +84,7 @@ export const ROUTE_TABLE: Readonly<Record<string, Access>> = {
   'DELETE /api/v1/secrets/:name': 'administrator',
   // Root runs the named program to read its metadata.
   'GET /api/v1/agents/:id': 'administrator',
+  'GET /api/v1/drbd/layouts': 'administrator',
   'POST /api/v1/nodes/:name/fence': 'administrator',
   'POST /api/v1/nodes/:name/power-on': 'administrator',
   'POST /api/v1/recovery': 'administrator',

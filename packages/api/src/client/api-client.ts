@@ -12,6 +12,7 @@ import type {
   ConfigurationCheck,
   ConfigurationPlan,
   ConfigurationRevision,
+  DrbdLayout,
   EventFilter,
   Examination,
   ExpectedVotesReport,
@@ -171,6 +172,8 @@ export interface ApiClient {
   readonly audit: AuditCalls;
   readonly handover: HandoverCalls;
   resourceLog(id: string, query: ResourceLogQuery): Promise<ResourceLogListing>;
+  /** Returns the DRBD resources in the files of each node that answers. */
+  drbdLayouts(): Promise<{ node: string; layouts: DrbdLayout[] }[]>;
   /** Replaces the cluster key on all nodes. May take up to a minute. */
   rotateKey(): Promise<RingReport>;
   /** Makes the node that serves the request reload keys, nodes and links from its files. */
@@ -434,10 +437,13 @@ function registryCalls(transport: Transport): Registry {
 }
 
 /** The calls for data that each node keeps outside the replicated state. */
-const nodeDataCalls = (transport: Transport): Pick<ApiClient, 'registry' | 'audit' | 'resourceLog'> => ({
+const nodeDataCalls = (
+  transport: Transport,
+): Pick<ApiClient, 'registry' | 'audit' | 'resourceLog' | 'drbdLayouts'> => ({
   registry: registryCalls(transport),
   audit: auditCalls(transport),
   resourceLog: (id, query) => askAllNodes(transport, `/api/v1/resources/${encodeURIComponent(id)}/logs`, query),
+  drbdLayouts: () => listIn('nodes', askAllNodes(transport, '/api/v1/drbd/layouts', {})),
 });
 
 const historyCalls = (

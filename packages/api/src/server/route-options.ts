@@ -6,6 +6,7 @@ import type {
   ClusterHistory,
   ClusterService,
   Doctor,
+  DrbdLayouts,
   Equipment,
   HostStepRequest,
   HostStepResult,
@@ -34,6 +35,8 @@ export interface RouteOptions {
     | undefined;
   /** Returns the agent logs of the nodes that answer in time, by node ID. Never rejects. */
   readonly askResourceLogs?: (question: ResourceLogQuestion) => Promise<ReadonlyMap<number, ResourceLogPart>>;
+  /** Returns the DRBD resources of the hosts that answer in time, by node ID. Never rejects. */
+  readonly askDrbdLayouts?: () => Promise<ReadonlyMap<number, DrbdLayouts>>;
   /** Runs a step of a handover on all hosts, and returns the results that arrive in time, by node ID. Never rejects. */
   readonly askHosts?: (request: HostStepRequest) => Promise<ReadonlyMap<number, HostStepResult>>;
   /** Returns the archive of a support bundle for the last `hours`. Rejects with `NYX_API_REPORT_FAILED`. */

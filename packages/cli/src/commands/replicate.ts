@@ -251,12 +251,14 @@ export const replicate: Command = {
     const host = hostOf(announce, () => replicationSecret(context.api(), document, name, isInUse));
     await prepareHost(host, directory, announce);
     const other = Object.keys(addresses).find((node) => node !== seenBy) ?? '';
+    const layouts = (await context.api().drbdLayouts()).find(({ node }) => node === other)?.layouts ?? null;
     const resource = resourceOf(document, name);
     const stableName = await stableDiskName(disk);
     const replica = await prepareReplica(host, {
       name,
       device: stableName ?? resolve(disk),
       addresses: byHostName(addresses, seenBy),
+      peer: { node: other, address: addresses[other] ?? '', layouts },
       overwrite: options.has('overwrite'),
       isInUse,
       async isLeftToPeer() {

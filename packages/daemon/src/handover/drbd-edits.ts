@@ -3,7 +3,14 @@
  * text stays as it is. A handler that an administrator has written is not touched.
  */
 import { dirname, resolve } from 'node:path';
-import { PACEMAKER_DRBD_HANDLERS } from '@nyx/config';
+import {
+  argumentOf,
+  type DrbdStatement,
+  PACEMAKER_DRBD_HANDLERS,
+  parseDrbdConf,
+  statementsIn,
+  withKeyword,
+} from '@nyx/config';
 
 export const NYX_HANDLER = '/run/nyx/programs/drbd-fence-peer';
 const POLICY = 'resource-and-stonith';
@@ -11,66 +18,38 @@ const POLICY = 'resource-and-stonith';
 /** The text of each file, by path. */
 export type DrbdFiles = ReadonlyMap<string, string>;
 
-interface Span {
-  readonly path: string;
-  readonly start: number;
-  readonly end: number;
-}
-
-interface Statement extends Span {
-  readonly words: readonly string[];
-  /** The statements of a section, whose span ends with its opening brace. */
-  readonly body?: readonly Statement[];
-}
-
-type Edit = Span & { readonly text: string };
-
-const TOKEN = /#.*|"(?:[^"\\]|\\[\s\S])*"|[{};]|[^\s{};"#]+/g;
-
-function parse(path: string, tokens: Iterator<RegExpExecArray, undefined>): Statement[] {
-  const statements: Statement[] = [];
-  let [words, start]: [string[], number] = [[], 0];
-  for (let token = tokens.next().value; token && token[0] !== '}'; token = tokens.next().value) {
-    const [text, end] = [token[0], token.index + 1];
-    if (words.length === 0) start = token.index;
-    if (text === ';' || text === '{') {
-      const body = text === '{' && { body: parse(path, tokens) };
-      statements.push({ path, start, end, words, ...body });
-      words = [];
-    } else if (!text.startsWith('#')) words.push(text.replace(/^"(.*)"$/s, '$1'));
-  }
-  return statements;
-}
-
-const inside = ({ body }: Statement): readonly Statement[] => body?.flatMap((each) => [each, ...inside(each)]) ?? [];
-const named = (all: readonly Statement[], word: string) => all.filter(({ words }) => words[0] === word);
-const argumentOf = ({ words }: Statement): string => words.slice(1).join(' ');
+type Edit = Pick<DrbdStatement, 'path' | 'start' | 'end'> & { readonly text: string };
 
 /** Returns the program of a handler that is one call, without other commands around it, or else an empty string. */
-const programOf = (handler: Statement): string => /^([\w./-]+)[\w ./=-]*$/.exec(argumentOf(handler))?.[1] ?? '';
-const isStockHandler = (handler: Statement): boolean =>
+const programOf = (handler: DrbdStatement): string => /^([\w./-]+)[\w ./=-]*$/.exec(argumentOf(handler))?.[1] ?? '';
+const isStockHandler = (handler: DrbdStatement): boolean =>
   PACEMAKER_DRBD_HANDLERS.some((name) => programOf(handler).endsWith(`/${name}`));
-const kindOf = ({ words: [kind = ''] }: Statement): string => (kind === 'outdate-peer' ? 'fence-peer' : kind);
-const handlersIn = (all: readonly Statement[]) => named(all, 'handlers').flatMap(inside);
+const kindOf = ({ words: [kind = ''] }: DrbdStatement): string => (kind === 'outdate-peer' ? 'fence-peer' : kind);
+const handlersIn = (all: readonly DrbdStatement[]) => withKeyword(all, 'handlers').flatMap(statementsIn);
 
-const templatesOf = (resource: Statement): string[] =>
-  named(inside(resource), 'template-file').map((each) => resolve(dirname(each.path), argumentOf(each)));
+const templatesOf = (resource: DrbdStatement): string[] =>
+  withKeyword(statementsIn(resource), 'template-file').map((each) => resolve(dirname(each.path), argumentOf(each)));
 
 /** Returns each section of the resource. In `all`, its own settings precede the inherited ones. */
 function definitionsIn(files: DrbdFiles, name: string) {
-  const top = [...files].flatMap(([path, text]) => parse(path, text.matchAll(TOKEN)));
-  const resources = named(top, 'resource').filter(({ body }) => body);
+  const top = [...files].flatMap(([path, text]) => parseDrbdConf(text, path));
+  const resources = withKeyword(top, 'resource').filter(({ body }) => body);
   const templates = resources.flatMap(templatesOf);
   return resources
     .filter((section) => argumentOf(section) === name)
     .map((section) => {
-      const [own, [template]] = [inside(section), templatesOf(section)];
+      const [own, [template]] = [statementsIn(section), templatesOf(section)];
       // The `common` section of a template replaces the global one.
-      const common = named(top, 'common').filter(({ path }) =>
+      const common = withKeyword(top, 'common').filter(({ path }) =>
         template ? path === template : !templates.includes(path),
       );
-      const all = [...own, ...common.flatMap(inside)];
-      return { section, own, all, isComplete: named(all, 'include').length === 0 && (!template || common.length > 0) };
+      const all = [...own, ...common.flatMap(statementsIn)];
+      return {
+        section,
+        own,
+        all,
+        isComplete: withKeyword(all, 'include').length === 0 && (!template || common.length > 0),
+      };
     });
 }
 
@@ -92,11 +71,11 @@ export const isUnderstood = (files: DrbdFiles, name: string): boolean => resourc
 /** Returns the resource's own or inherited fencing policy, or `null` if Nyx does not understand the resource. */
 export function policyOf(files: DrbdFiles, name: string): string | null {
   const resource = resourceIn(files, name);
-  return resource && (named(resource.all, 'fencing').map(argumentOf)[0] ?? 'dont-care');
+  return resource && (withKeyword(resource.all, 'fencing').map(argumentOf)[0] ?? 'dont-care');
 }
 
-function insertion(resource: Statement, sectionName: string, setting: string): Edit {
-  const section = named(resource.body ?? [], sectionName).find(({ body }) => body);
+function insertion(resource: DrbdStatement, sectionName: string, setting: string): Edit {
+  const section = withKeyword(resource.body ?? [], sectionName).find(({ body }) => body);
   const start = (section ?? resource).end;
   const text = section ? ` ${setting}` : `\n  ${sectionName} { ${setting} }`;
   return { path: resource.path, start, end: start, text };
@@ -131,7 +110,7 @@ export function withSafePolicy(files: DrbdFiles, name: string, sectionName: 'dis
   const resource = resourceIn(files, name);
   if (!resource) return files;
   const text = `fencing ${POLICY};`;
-  const own = named(resource.own, 'fencing');
+  const own = withKeyword(resource.own, 'fencing');
   if (own.length > 0)
     return edited(
       files,
