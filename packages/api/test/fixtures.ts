@@ -107,6 +107,7 @@ const ADOPTED_HOST: HostState = {
   stockHandler: '/usr/lib/drbd/crm-fence-peer.sh',
   weakVolumes: [],
   manualVolumes: [],
+  unsupportedDrbd: [],
   unrestorableFiles: [],
 };
 

@@ -25,8 +25,10 @@ export const deadLinksIn = (status: string): HostFindings['deadLinks'] =>
 /** Never rejects. A program that is missing or hangs contributes nothing. */
 export async function readHostFindings(): Promise<HostFindings> {
   const [links, dump] = await Promise.all([printedBy('corosync-cfgtool', '-s'), printedBy('drbdadm', 'dump')]);
+  const policies = drbdPoliciesIn(dump);
   return {
     deadLinks: deadLinksIn(links),
-    drbdPolicies: new Map(drbdPoliciesIn(dump).map(({ name, fencing }) => [name, fencing])),
+    drbdPolicies: new Map(policies.map(({ name, fencing }) => [name, fencing])),
+    unsupportedDrbd: policies.flatMap(({ name, unsupported }) => unsupported.map((feature) => ({ name, feature }))),
   };
 }

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { drbdLayoutsIn } from '@nyx/config';
@@ -348,7 +348,18 @@ test.skipIf(!existsSync(DRBDADM)).each([
   const { data = '' } = await pair.host('beta').resourceFiles();
   const stdout = callsFor(data, 'beta', version);
   for (const call of [...calls, LINK, '--verify-alg=sha256', '--shared-secret=secret']) expect(stdout).toMatch(call);
-  expect(data.includes('never been run')).toBe(version.startsWith('9'));
+});
+
+test('recognizes DRBD 9 in the recorded output of drbdadm', async () => {
+  const host = new Pair().host('alpha');
+  const version = readFileSync(join(import.meta.dirname, '../test/drbdadm-version-9.2.txt'), 'utf8');
+  const ask: DiskHost['ask'] = async (program, words) => {
+    if (program === 'modinfo') return '8.4.11\n';
+    return words[0] === '--version' ? version : host.ask(program, words);
+  };
+  const request = { name: 'data', device: '/dev/sdb', addresses: ADDRESSES, overwrite: false, hasPeerData: false };
+  const peer = { node: 'beta', address: ADDRESSES.beta, layouts: [] };
+  expect(await prepareReplica({ ...host, ask }, { ...request, peer, isInUse: false })).toMatchObject({ version: 9 });
 });
 
 test('the first host initializes a volume that the second host has left to it', async () => {

@@ -52,9 +52,6 @@ export interface PreparedReplica {
   readonly version: 8 | 9;
 }
 
-export const DRBD_9_UNTESTED =
-  'Nyx has never been run with the DRBD 9 kernel module. Test a failover before you rely on it.';
-
 const FENCING = 'fencing resource-and-stonith;';
 /** How many times to check whether the peer has connected. */
 const LOOKS = 20;
@@ -83,7 +80,7 @@ export function resourceText(
     const id = nodeId === null ? '' : only(9, `node-id ${nodeId}; `);
     return `  on ${host} { ${id}address ${address.includes(':') ? `ipv6 [${address}]` : address}:${port}; }\n`;
   });
-  return `${only(9, `# ${DRBD_9_UNTESTED}\n`)}resource ${name} {
+  return `resource ${name} {
   device /dev/drbd${minor};
   ${diskSetting(device)}
   meta-disk internal;

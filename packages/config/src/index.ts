@@ -119,6 +119,7 @@ export * from './model/ring-timing.ts';
 export type { ServiceDefinition } from './model/service-layout.ts';
 export { isSupporting, serviceLayout, topLevelOf } from './model/service-layout.ts';
 export { stoppingBefore } from './model/stop-order.ts';
+export * from './model/unsupported-drbd.ts';
 export type { WitnessConfiguration, WitnessLocation } from './model/witness-settings.ts';
 export { CONTEST_DELAY_MS, WITNESS_BACKENDS, WITNESS_CHECK_INTERVAL_MS } from './model/witness-settings.ts';
 export * from './read-configuration.ts';

@@ -47,6 +47,9 @@ const HostState = Type.Object({
   stockHandler: Type.String({ description: "Pacemaker's fence-peer handler for the host's version of DRBD." }),
   weakVolumes: list('The DRBD resources whose fencing policy could be raised to resource-and-stonith.'),
   manualVolumes: list('The DRBD resources whose configuration Nyx does not understand.'),
+  unsupportedDrbd: Type.Array(Type.Object({ name: Type.String(), feature: Type.Enum(['third-host', 'quorum']) }), {
+    description: 'The features of each DRBD resource that Nyx does not support.',
+  }),
   unrestorableFiles: list("The files that would still have Nyx's handler after an undo."),
 });
 export type HostState = Static<typeof HostState>;

@@ -44,7 +44,7 @@ import { DrbdWatch } from './disk/drbd-watch.ts';
 import { shareDrbdLayouts } from './disk/share-drbd-layouts.ts';
 import { startDoctor } from './doctor.ts';
 import { equipmentOf } from './equipment.ts';
-import { watchHandlers } from './handover/drbd-handlers.ts';
+import { watchDrbdFiles } from './handover/drbd-handlers.ts';
 import { shareHostSteps } from './handover/share-host-steps.ts';
 import { lightProcesses } from './kernel/light-processes.ts';
 import { keyProblems } from './key-problems.ts';
@@ -132,7 +132,7 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
   started = manager;
   secrets.onChange(() => manager.refreshSecrets());
   secrets.reportProblems();
-  void watchHandlers(manager, log);
+  void watchDrbdFiles(manager, disks, log);
   const programCalls = await listenForPrograms(programs.socket, answeringBy(manager, agents), log);
   stopped.then(() => manager.shutDown());
   const api = await serveApi({ ring, manager, agents, options, local, log, logs, disks, network, secrets });

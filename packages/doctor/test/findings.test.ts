@@ -155,10 +155,15 @@ const withGroup =
 const withDrbd =
   (policy: Partial<HostFacts['drbdPolicies'][number]>) =>
   (cluster: Cluster): void => {
-    const safe = { name: 'r0', fencing: 'resource-and-stonith', handler: '/run/nyx/programs/drbd-fence-peer' };
+    const safe = {
+      name: 'r0',
+      fencing: 'resource-and-stonith',
+      handler: '/run/nyx/programs/drbd-fence-peer',
+      unsupported: [],
+    };
     cluster.document +=
       'resources:\n  data: { promotable: {}, primitive: { agent: ocf:linbit:drbd, parameters: { drbd_resource: r0 } } }\n';
-    cluster.alpha.drbdPolicies = [safe, { ...safe, name: 'foreign', handler: null }];
+    cluster.alpha.drbdPolicies = [safe, { ...safe, name: 'foreign', handler: null, unsupported: ['quorum'] }];
     cluster.beta.drbdPolicies = [{ ...safe, ...policy }];
   };
 
@@ -223,6 +228,7 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
     beta.drbdHandlers = [{ path: '/etc/drbd.d/data.res', handler: 'crm-fence-peer.9.sh' }];
   },
   'drbd-can-lose-writes': withDrbd({ fencing: 'resource-only' }),
+  'drbd-unsupported': withDrbd({ unsupported: ['third-host'] }),
   'drbd-host-renamed': ({ beta }) => {
     beta.drbdMisnamed = [{ path: '/etc/drbd.d/data.res', name: 'debian' }];
   },

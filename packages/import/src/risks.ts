@@ -1,6 +1,12 @@
-/** Finds the dangers that a Pacemaker cluster already has, and that a faithful import would keep. */
-import { type ClusterConfiguration, dataResources, replicatedDisks } from '@nyx/config';
-import { listedInFull } from '@nyx/foundation';
+/** Finds the dangers that a faithful import of a Pacemaker cluster would have. */
+import {
+  type ClusterConfiguration,
+  dataResources,
+  describeUnsupportedDrbd,
+  replicatedDisks,
+  type UnsupportedDrbd,
+} from '@nyx/config';
+import { capitalized, listedInFull } from '@nyx/foundation';
 import type { CorosyncConf } from './corosync-conf.ts';
 import { loopbackLinks } from './node-addresses.ts';
 
@@ -10,6 +16,7 @@ export interface Risk {
     | 'loopback-link'
     | 'dead-link'
     | 'drbd-policy'
+    | 'drbd-unsupported'
     | 'leftover-move'
     | 'unmonitored-promotion'
     | 'recipe';
@@ -23,6 +30,7 @@ export interface HostFindings {
   readonly deadLinks: readonly number[];
   /** The `fencing` option of each DRBD resource whose configuration could be read. */
   readonly drbdPolicies: ReadonlyMap<string, string>;
+  readonly unsupportedDrbd: readonly UnsupportedDrbd[];
 }
 
 /** Returns the risks, the most serious first. */
@@ -32,7 +40,12 @@ export function risksOf(
   host?: HostFindings,
 ): readonly Risk[] {
   if (configuration.nodes.length < 2) return [];
-  return [...fencingRisks(configuration), ...drbdRisks(configuration, host), ...linkRisks(corosync, host)];
+  return [
+    ...fencingRisks(configuration),
+    ...unsupportedDrbdRisks(configuration, host),
+    ...drbdRisks(configuration, host),
+    ...linkRisks(corosync, host),
+  ];
 }
 
 function fencingRisks(configuration: ClusterConfiguration): readonly Risk[] {
@@ -49,6 +62,16 @@ function fencingRisks(configuration: ClusterConfiguration): readonly Risk[] {
   const message = `Fencing is disabled. If a node hangs or all its links fail, its services run twice, which can destroy ${damage}.`;
   return [{ kind: 'unfenced', message, remedy: remedies.join(' ') }];
 }
+
+const unsupportedDrbdRisks = (configuration: ClusterConfiguration, host?: HostFindings): readonly Risk[] =>
+  (host?.unsupportedDrbd ?? [])
+    .filter(({ name }) => replicatedDisks(configuration).some((disk) => disk.name === name))
+    .map(describeUnsupportedDrbd)
+    .map(({ message, remedy }) => ({
+      kind: 'drbd-unsupported',
+      message: `${capitalized(message)}. The handover is refused until you change that.`,
+      remedy,
+    }));
 
 const drbdRisks = (configuration: ClusterConfiguration, host?: HostFindings): readonly Risk[] =>
   replicatedDisks(configuration).flatMap(({ name }) => {

@@ -56,8 +56,20 @@ it.each([
   ['resource-and-stonith', [], []],
   ['resource-only', [0], ['drbd-policy', 'dead-link']],
 ])('the policy %s and the dead links %j are the risks %j', (policy, deadLinks, kinds) => {
-  const host = { deadLinks, drbdPolicies: new Map([['r0', policy]]) };
+  const host = { deadLinks, drbdPolicies: new Map([['r0', policy]]), unsupportedDrbd: [] };
   expect(importedWith({ resources: DRBD }, { host }).risks.map(({ kind }) => kind)).toEqual(kinds);
+});
+
+it.each([
+  ['third-host', 'r0 has a third host'],
+  ['quorum', "r0 uses DRBD's own quorum"],
+] as const)('the DRBD feature %s is a risk for an imported volume, and does not block the import', (feature, text) => {
+  const unsupportedDrbd = ['r0', 'foreign'].map((name) => ({ name, feature }));
+  const host = { deadLinks: [], drbdPolicies: new Map([['r0', 'resource-and-stonith']]), unsupportedDrbd };
+  expect(importedWith({ resources: DRBD }, { host })).toMatchObject({
+    isComplete: true,
+    risks: [{ kind: 'drbd-unsupported', message: expect.stringContaining(text) }],
+  });
 });
 
 it.each([

@@ -18,7 +18,7 @@ import type { Command } from '../command.ts';
 import { DRAFT_OPTIONS, submitDraft } from '../draft.ts';
 import { EXIT } from '../exit-code.ts';
 import { isPeerBetter } from '../initializing-node.ts';
-import { type DiskHost, DRBD_9_UNTESTED, prepareReplica } from '../replicated-disk.ts';
+import { type DiskHost, prepareReplica } from '../replicated-disk.ts';
 import { replicationSecret } from '../replication-secret.ts';
 import { deviceOf, stableDiskName } from '../stable-disk-name.ts';
 import { UsageError } from '../usage-error.ts';
@@ -271,7 +271,10 @@ export const replicate: Command = {
     });
     if (stableName === null)
       terminal.note(`${disk} has no link in /dev/disk. Make sure that it keeps its name after a reboot.`);
-    if (replica.version === 9) terminal.note(DRBD_9_UNTESTED);
+    if (replica.version === 9)
+      terminal.note(
+        'Nyx has run with DRBD 9.2.18 once, with two hosts, in guests. Test a failover before you rely on DRBD 9.',
+      );
     const result = { changed: steps.length > 0, name, device: replica.device, configured: isInUse, steps };
     if (isInUse || !replica.isReady) {
       terminal.print(`The disk on ${seenBy} is ${result.changed ? 'ready' : 'unchanged'}.`);

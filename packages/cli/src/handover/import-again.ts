@@ -12,7 +12,7 @@ import { readTimeZone } from '../pacemaker-time-zone.ts';
 import { differenceLines } from '../screens/document-difference.ts';
 import { riskLines } from '../screens/import-lines.ts';
 import { currentConfiguration, type Handover, ORIGIN, promptOf, refuseFor } from './handover.ts';
-import { checkHandlers } from './remaining-handlers.ts';
+import { checkVolumes } from './remaining-handlers.ts';
 
 export async function importRunning({ options }: Handover, current: ClusterConfiguration, carriesDrbdBans: boolean) {
   const source = { cib: await readRunningCib(), corosync: readInputFile(COROSYNC_CONF) };
@@ -46,7 +46,7 @@ async function changesInPacemaker(handover: Handover, carriesDrbdBans: boolean) 
   return { ...merged, current, secrets, risks };
 }
 
-/** Shows and applies the changes, unless a DRBD handler blocks the handover. That affects no resource, because Nyx still only observes. */
+/** Shows and applies the changes, unless a DRBD volume blocks the handover. That affects no resource, because Nyx still only observes. */
 export async function importAgain(handover: Handover, carriesDrbdBans: boolean): Promise<void> {
   const {
     context: { terminal },
@@ -55,7 +55,7 @@ export async function importAgain(handover: Handover, carriesDrbdBans: boolean):
     timeoutMs,
   } = handover;
   const { current, document, changed, conflicts, secrets, risks } = await changesInPacemaker(handover, carriesDrbdBans);
-  await checkHandlers(handover, document);
+  await checkVolumes(handover, document);
   const isChanged = changed.length + secrets.size > 0;
   const lines = [
     `Pacemaker's configuration has ${isChanged ? 'changed since the import:' : 'not changed since the import.'}`,

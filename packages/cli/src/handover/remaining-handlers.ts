@@ -1,4 +1,5 @@
-/** Keeps a handover from leaving a DRBD handler with which a failover would fail (decision 0129). */
+/** Keeps a handover from leaving a DRBD handler (decision 0129) or feature with which a failover would fail. */
+import { describeUnsupportedDrbd } from '@nyx/config';
 import { listedInFull } from '@nyx/foundation';
 import { type Handover, type Host, onAllHosts, promptOf, readDocument, refuseFor } from './handover.ts';
 
@@ -48,10 +49,18 @@ async function confirmUnknownHandlers(handover: Handover, hosts: readonly Host[]
   if (!isAccepted && !(await ask?.('Keep these handlers?'))) refuseFor(['The handlers were not accepted']);
 }
 
-/** Checks the handlers of the volumes in `document`, which need not be applied yet. Changes nothing. */
-export async function checkHandlers(handover: Handover, document: string): Promise<void> {
+const refuseUnsupported = (hosts: readonly Host[]): void =>
+  refuseFor(
+    byNodes(hosts, ({ unsupportedDrbd }) =>
+      unsupportedDrbd.map(describeUnsupportedDrbd).map(({ message, remedy }) => `${message}. ${remedy}`),
+    ),
+  );
+
+/** Checks the features and handlers of the volumes in `document`, which need not be applied yet. Changes nothing. */
+export async function checkVolumes(handover: Handover, document: string): Promise<void> {
   const volumes = readDocument(document).disks.map(({ name }) => name);
   const hosts = await onAllHosts(handover, 'inspect', volumes);
+  refuseUnsupported(hosts);
   refusePacemakerHandlers(hosts);
   await confirmUnknownHandlers(handover, hosts);
 }

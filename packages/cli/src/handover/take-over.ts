@@ -28,7 +28,7 @@ import {
   untilClear,
 } from './handover.ts';
 import { importAgain, refuseLaterChanges } from './import-again.ts';
-import { checkHandlers, refusePacemakerHandlers } from './remaining-handlers.ts';
+import { checkVolumes, refusePacemakerHandlers } from './remaining-handlers.ts';
 
 const SAVED_CIB = '/var/lib/pacemaker/cib/cib.xml';
 
@@ -47,7 +47,7 @@ async function checkCluster(handover: Handover, hosts: readonly Host[]): Promise
     (await api.status()).settled ? [] : ['Nyx has not finished probing the resources'],
   );
   if (isPacemakerGone(hosts)) {
-    await checkHandlers(handover, (await api.configuration()).document);
+    await checkVolumes(handover, (await api.configuration()).document);
     context.terminal.print(
       'Pacemaker is stopped on all nodes. Nyx keeps the last import, and will start any stopped resources.',
     );

@@ -39,7 +39,7 @@ export const withKeyword = (all: readonly DrbdStatement[], keyword: string): Drb
 
 export const argumentOf = ({ words }: DrbdStatement): string => words.slice(1).join(' ');
 
-const hostSections = ({ body = [] }: DrbdStatement): DrbdStatement[] =>
+export const hostSections = ({ body = [] }: DrbdStatement): DrbdStatement[] =>
   body.filter(({ words: [keyword] }) => keyword === 'on' || keyword === 'floating');
 
 /** `device /dev/drbd3` and `device minor 3` are the same, and an explicit minor overrides the name. */

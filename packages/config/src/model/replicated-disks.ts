@@ -1,7 +1,9 @@
 /** Finds the DRBD resources in a configuration. */
 import { t } from '@nyx/foundation';
 import type { ClusterConfiguration } from './cluster-configuration.ts';
+import { argumentOf, parseDrbdConf, statementsIn, withKeyword } from './drbd-conf.ts';
 import { placedPrimitives } from './effective-meta.ts';
+import { unsupportedFeaturesOf } from './unsupported-drbd.ts';
 
 export const DRBD_AGENT = 'ocf:linbit:drbd';
 
@@ -34,13 +36,19 @@ export const replicatedDisks = (configuration: ClusterConfiguration): readonly R
   });
 
 /**
- * Returns the fencing policy of each DRBD resource, and the program of its `fence-peer` handler without the arguments, which
- * may contain a secret. `dump` is the output of `drbdadm dump`, in which only the top-level sections are not indented.
+ * Returns the fencing policy of each DRBD resource, its unsupported features, and the program of its `fence-peer` handler
+ * without the arguments, which may contain a secret. `dump` is the output of `drbdadm dump`.
  */
-export function drbdPoliciesIn(dump: string): { name: string; fencing: string; handler: string | null }[] {
-  const common = /^common \{.*?^\}/ms.exec(dump)?.[0] ?? '';
-  return [...dump.matchAll(/^resource "?([^\s"]+)"? \{.*?^\}/gms)].map(([own, name = '']) => {
-    const option = (key: string) => new RegExp(`^\\s+${key}\\s+"?([^\\s";]+)`, 'm').exec(own + common)?.[1];
-    return { name, fencing: option('fencing') ?? 'dont-care', handler: option('fence-peer') ?? null };
+export function drbdPoliciesIn(dump: string) {
+  const top = parseDrbdConf(dump);
+  const common = withKeyword(top, 'common').flatMap(statementsIn);
+  return withKeyword(top, 'resource').map((resource) => {
+    const option = (key: string) => withKeyword([...statementsIn(resource), ...common], key).map(argumentOf)[0];
+    return {
+      name: argumentOf(resource),
+      fencing: option('fencing') ?? 'dont-care',
+      handler: option('fence-peer')?.match(/[^\s;]+/)?.[0] ?? null,
+      unsupported: unsupportedFeaturesOf(resource, common),
+    };
   });
 }

@@ -4,6 +4,7 @@ import { parseDrbdState } from './drbd-state.ts';
 
 const state = (lines: string): string => `${lines}\nexists -\n`;
 
+const IN_SYNC = { disk: 'UpToDate', peerDisk: 'UpToDate', connection: 'Connected', donePercent: null, differingKib: 0 };
 const ALONE = { connection: 'Connecting', peerDisk: undefined };
 
 test.each<[string, object]>([
@@ -26,47 +27,40 @@ test.each<[string, object]>([
   ['suspended-by-user', { primary: true }],
   ['split-brain', { connection: 'StandAlone', peerDisk: 'Outdated', differingKib: 32 }],
 ])('parses the recorded output of DRBD 8.4: %s', (sample, expected) => {
-  const inSync = {
-    disk: 'UpToDate',
-    peerDisk: 'UpToDate',
-    connection: 'Connected',
-    donePercent: null,
-    differingKib: 0,
-  };
-  expect(parseDrbdState(recordedDrbdState(sample))).toEqual([{ name: 'data', ...inSync, ...expected }]);
+  expect(parseDrbdState(recordedDrbdState(sample))).toEqual([{ name: 'data', ...IN_SYNC, ...expected }]);
+});
+
+const AHEAD = { primary: true, connection: 'Connecting', peerDisk: 'Outdated' };
+
+test.each<[string, object]>([
+  ['primary-healthy', { primary: true }],
+  ['secondary-healthy', {}],
+  ['first-host-waiting', { ...ALONE, disk: 'Inconsistent', differingKib: 12_248 }],
+  ['initial-sync-source', { primary: true, peerDisk: 'Inconsistent', donePercent: 16, differingKib: 10_252 }],
+  ['initial-sync-target', { disk: 'Inconsistent', donePercent: 16, differingKib: 10_252 }],
+  ['sync-source', { primary: true, peerDisk: 'Inconsistent', donePercent: 69, differingKib: 3736 }],
+  ['sync-target', { disk: 'Inconsistent', donePercent: 83, differingKib: 2040 }],
+  ['verifying', { primary: true, verifying: true }],
+  ['verified-with-differences', { primary: true, differingKib: 256 }],
+  ['primary-diskless', { primary: true, disk: 'Diskless' }],
+  ['primary-peer-diskless', { primary: true, peerDisk: 'Diskless', differingKib: 352 }],
+  ['alone-after-blackout', { ...ALONE, disk: 'Consistent' }],
+  ['secondary-link-cut', ALONE],
+  ['primary-frozen', { ...ALONE, primary: true, frozen: true, differingKib: 256 }],
+  ['primary-resumed-without-handler', { ...ALONE, primary: true, differingKib: 48 }],
+  ['primary-link-cut', { ...AHEAD, differingKib: 48 }],
+  ['primary-after-failover', { ...AHEAD, differingKib: 244 }],
+  ['primary-forced', { ...AHEAD, differingKib: 180 }],
+  ['primary-peer-fenced', { ...AHEAD, differingKib: 72 }],
+  ['primary-peer-in-standby', { ...AHEAD, differingKib: 228 }],
+  ['primary-wrong-node-id', { ...AHEAD, differingKib: 148 }],
+  ['primary-split-brain', { ...AHEAD, connection: 'StandAlone', differingKib: 128 }],
+  ['secondary-split-brain', { connection: 'StandAlone', peerDisk: 'Outdated', differingKib: 256 }],
+])('parses the recorded output of DRBD 9.2: %s', (sample, expected) => {
+  expect(parseDrbdState(recordedDrbdState(sample, '9.2'))).toEqual([{ name: 'data', ...IN_SYNC, ...expected }]);
 });
 
 // The remaining samples are not recorded. They are written from drbdsetup(8) of DRBD 9.
-
-test('parses an up-to-date DRBD 9 resource', () => {
-  const copies = parseDrbdState(
-    state(`exists resource name:r0 role:Primary suspended:no write-ordering:flush may_promote:no promotion_score:10101
-exists connection name:r0 peer-node-id:1 conn-name:beta local:ipv4:10.77.1.1:7788 peer:ipv4:10.77.1.2:7788 connection:Connected role:Secondary congested:no
-exists device name:r0 volume:0 minor:0 backing_dev:/dev/sdb disk:UpToDate client:no quorum:yes size:98264 read:1 written:2
-exists peer-device name:r0 peer-node-id:1 conn-name:beta volume:0 replication:Established peer-disk:UpToDate resync-suspended:no received:0 sent:8 out-of-sync:0`),
-  );
-  expect(copies).toEqual([
-    {
-      name: 'r0',
-      disk: 'UpToDate',
-      peerDisk: 'UpToDate',
-      primary: true,
-      connection: 'Connected',
-      donePercent: null,
-      differingKib: 0,
-    },
-  ]);
-});
-
-test('parses a resynchronization of DRBD 9', () => {
-  const copies = parseDrbdState(
-    state(`exists resource name:r0 role:Secondary suspended:no
-exists connection name:r0 peer-node-id:1 conn-name:beta connection:Connected role:Primary
-exists device name:r0 volume:0 minor:0 disk:Inconsistent size:98264
-exists peer-device name:r0 peer-node-id:1 conn-name:beta volume:0 replication:SyncTarget peer-disk:UpToDate done:43.72 out-of-sync:55300`),
-  );
-  expect(copies).toMatchObject([{ disk: 'Inconsistent', donePercent: 43 }]);
-});
 
 test('does not report a DRBD 9 resource suspended for lack of quorum as frozen by fencing', () => {
   const lines = [

@@ -17,7 +17,7 @@ const RETRY_MS = 2000;
 /** Debounce delay: DRBD emits several events for one state change. */
 const GATHER_MS = 100;
 /**
- * Polling interval while a resource is out of sync, because DRBD emits no progress events. Also the delay before
+ * Polling interval while a resource is out of sync, because DRBD 8.4 emits no progress events. Also the delay before
  * restarting `drbdsetup` after it exits.
  */
 const PROGRESS_EVERY_MS = 10_000;
@@ -38,6 +38,7 @@ export class DrbdWatch implements ReplicationPort {
   #events: ChildProcess | null = null;
   #timer: NodeJS.Timeout | null = null;
   #reported = '[]';
+  #lastState = '';
   #checkCount = 0;
   /** The resources whose connection is being reset. */
   readonly #resetting = new Set<string>();
@@ -45,6 +46,11 @@ export class DrbdWatch implements ReplicationPort {
   constructor(program: string = DRBDSETUP) {
     this.#program = program;
     process.once('exit', () => this.#events?.kill());
+  }
+
+  /** The latest output of `drbdsetup events2 --now`, or an empty string. */
+  get lastState(): string {
+    return this.#lastState;
   }
 
   watch(names: readonly string[]): void {
@@ -96,6 +102,7 @@ export class DrbdWatch implements ReplicationPort {
     if (look !== this.#checkCount) return;
     // The query failed. Keep the last known state and retry, because no further event may arrive.
     if (answer === null) return this.#checkIn(RETRY_MS);
+    this.#lastState = answer;
     const copies = parseDrbdState(answer).filter(({ name }) => this.#names.includes(name));
     // A reset passes through `StandAlone`, which would be reported as a split brain.
     this.#report(copies.map((copy) => (this.#resetting.has(copy.name) ? { ...copy, connection: 'Connecting' } : copy)));

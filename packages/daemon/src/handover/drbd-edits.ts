@@ -9,6 +9,8 @@ import {
   PACEMAKER_DRBD_HANDLERS,
   parseDrbdConf,
   statementsIn,
+  type UnsupportedDrbdFeature,
+  unsupportedFeaturesOf,
   withKeyword,
 } from '@nyx/config';
 
@@ -43,10 +45,12 @@ function definitionsIn(files: DrbdFiles, name: string) {
       const common = withKeyword(top, 'common').filter(({ path }) =>
         template ? path === template : !templates.includes(path),
       );
-      const all = [...own, ...common.flatMap(statementsIn)];
+      const inherited = common.flatMap(statementsIn);
+      const all = [...own, ...inherited];
       return {
         section,
         own,
+        inherited,
         all,
         isComplete: withKeyword(all, 'include').length === 0 && (!template || common.length > 0),
       };
@@ -65,6 +69,9 @@ export const otherHandlersOf = (files: DrbdFiles, name: string) =>
     .flatMap(({ all }) => [...Map.groupBy(handlersIn(all), kindOf).values()].flatMap((alike) => alike.slice(0, 1)))
     .filter((each) => programOf(each) !== NYX_HANDLER)
     .map((each) => ({ path: each.path, kind: kindOf(each), command: argumentOf(each) }));
+
+export const unsupportedInFiles = (files: DrbdFiles, name: string): UnsupportedDrbdFeature[] =>
+  definitionsIn(files, name).flatMap(({ section, inherited }) => unsupportedFeaturesOf(section, inherited));
 
 export const isUnderstood = (files: DrbdFiles, name: string): boolean => resourceIn(files, name) !== null;
 

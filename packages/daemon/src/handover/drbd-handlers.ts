@@ -12,6 +12,8 @@ import type { HostState } from '@nyx/contract';
 import type { RunningManager } from '@nyx/crm';
 import { drbdFilesIn } from '@nyx/doctor';
 import type { Log } from '@nyx/foundation';
+import type { DrbdWatch } from '../disk/drbd-watch.ts';
+import { unsupportedDrbd, unsupportedDrbdProblem } from '../disk/unsupported-drbd.ts';
 import { type DrbdFiles, NYX_HANDLER, otherHandlersOf } from './drbd-edits.ts';
 
 const CHECK_EVERY_MS = 15_000;
@@ -72,26 +74,38 @@ export async function doubtfulHandlers(files: DrbdFiles, volumes: readonly strin
   return found;
 }
 
-async function pacemakerHandlers(configuration: ClusterConfiguration) {
-  const volumes = configuration.observing ? [] : replicatedDisks(configuration).map(({ name }) => name);
-  const handlers = volumes.length === 0 ? [] : await doubtfulHandlers(await readDrbdFiles(configuration), volumes);
-  return handlers.flatMap(({ volume, path, needs }) => (needs === null ? [] : { volume, path }));
+/** Returns what is wrong with the DRBD resources of the configuration. `state` is the output of `drbdsetup events2 --now`. */
+async function examine(configuration: ClusterConfiguration, state: string) {
+  const volumes = replicatedDisks(configuration).map(({ name }) => name);
+  const files = volumes.length === 0 ? new Map() : await readDrbdFiles(configuration);
+  const handlers = configuration.observing ? [] : await doubtfulHandlers(files, volumes);
+  return {
+    handlers: handlers.flatMap(({ volume, path, needs }) => (needs === null ? [] : { volume, path })),
+    unsupported: unsupportedDrbd(files, state, volumes),
+  };
 }
 
-/** Keeps the manager informed of Pacemaker's handlers, which configuration management can restore at any time. Never ends. */
-export async function watchHandlers(
-  manager: Pick<RunningManager, 'configuration' | 'notePacemakerHandlers'>,
+/**
+ * Keeps the manager informed of Pacemaker's handlers and of unsupported features, which configuration management can
+ * restore at any time. Never ends.
+ */
+export async function watchDrbdFiles(
+  manager: Pick<RunningManager, 'configuration' | 'notePacemakerHandlers' | 'reportProblems'>,
+  disks: Pick<DrbdWatch, 'lastState'>,
   log: Log,
 ): Promise<void> {
   let reported = '';
   for (;;) {
     try {
       const configuration = manager.configuration();
-      const handlers = configuration && (await pacemakerHandlers(configuration));
-      if (handlers && JSON.stringify(handlers) !== reported) manager.notePacemakerHandlers(handlers);
-      reported = JSON.stringify(handlers);
+      const found = configuration && (await examine(configuration, disks.lastState));
+      if (found && JSON.stringify(found) !== reported) {
+        manager.notePacemakerHandlers(found.handlers);
+        manager.reportProblems('drbd', found.unsupported.map(unsupportedDrbdProblem));
+      }
+      reported = JSON.stringify(found);
     } catch (error) {
-      log.log('warn', "could not check DRBD's handlers", { reason: String(error) });
+      log.log('warn', "could not check DRBD's files", { reason: String(error) });
     }
     await delay(CHECK_EVERY_MS, undefined, { ref: false });
   }

@@ -15,6 +15,7 @@ import { assertNever } from '@nyx/foundation';
 import { ensureOwnDirectory, replaceFile, trustedRealPath } from '@nyx/foundation/files';
 import { type Static, Type } from 'typebox';
 import { Parse } from 'typebox/value';
+import { unsupportedDrbd } from '../disk/unsupported-drbd.ts';
 import { undoRecordIn } from '../local-configuration.ts';
 import { type DrbdFiles, isUnderstood, NYX_HANDLER, policyOf, withNyxHandler, withSafePolicy } from './drbd-edits.ts';
 import { doubtfulHandlers, readDrbdFiles } from './drbd-handlers.ts';
@@ -146,6 +147,7 @@ export class HostSteps {
     ]);
     const restored = record ? await this.#restored(record, files) : files;
     const edited = volumes.reduce(withNyxHandler, files);
+    const state = volumes.length === 0 ? '' : await run('drbdsetup', ['events2', '--now', 'all']).catch(() => '');
     return {
       ...(await readPacemaker()),
       begun: record !== null,
@@ -156,6 +158,7 @@ export class HostSteps {
       stockHandler: `/usr/lib/drbd/crm-fence-peer${(await isDrbd8()) ? '' : '.9'}.sh`,
       weakVolumes: this.#weakVolumes(files, volumes),
       manualVolumes: volumes.filter((name) => !isUnderstood(files, name)),
+      unsupportedDrbd: unsupportedDrbd(files, state, volumes),
       unrestorableFiles: [...restored].flatMap(([path, text]) =>
         text.replaceAll(/#.*/g, '').includes(NYX_HANDLER) ? path : [],
       ),

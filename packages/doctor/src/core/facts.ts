@@ -4,6 +4,7 @@
  * This file only defines the data; `findings.ts` interprets it. `null` means that the host could not determine a fact,
  * and produces no finding.
  */
+import { UNSUPPORTED_DRBD_FEATURES } from '@nyx/config';
 import { ConfigurationProblem } from '@nyx/contract';
 import { type Static, type TSchema, Type } from 'typebox';
 
@@ -123,9 +124,14 @@ export const HostFacts = Type.Object({
   disk: Nullable(Type.Object({ path: Type.String(), freeBytes: Type.Number() })),
   /** Pacemaker's handlers in DRBD's configuration files. */
   drbdHandlers: Type.Array(Type.Object({ path: Type.String(), handler: Type.String() })),
-  /** The fencing policy of each DRBD resource, and the program of its `fence-peer` handler. */
+  /** The fencing policy of each DRBD resource, its unsupported features, and the program of its `fence-peer` handler. */
   drbdPolicies: Type.Array(
-    Type.Object({ name: Type.String(), fencing: Type.String(), handler: Nullable(Type.String()) }),
+    Type.Object({
+      name: Type.String(),
+      fencing: Type.String(),
+      handler: Nullable(Type.String()),
+      unsupported: Type.Array(Type.Enum(UNSUPPORTED_DRBD_FEATURES)),
+    }),
   ),
   /** DRBD's `on` sections that have an address of this host and another name. */
   drbdMisnamed: Type.Array(Type.Object({ path: Type.String(), name: Type.String() })),

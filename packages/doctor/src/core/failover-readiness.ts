@@ -5,12 +5,14 @@
 
 import { exposingIpmiParameters } from '@nyx/agents/contract';
 import {
+  describeUnsupportedDrbd,
   deviceDefects,
   drbdHandlerRemedy,
   LIMITS,
   PACEMAKER_DRBD_HANDLERS,
   powerLevels,
   replicatedDisks,
+  UNSUPPORTED_DRBD_FEATURES,
   unprobedServices,
   writeSecret,
 } from '@nyx/config';
@@ -158,6 +160,19 @@ const drbdCanLoseWrites: FindingKind = {
           message,
           remedy: t`Once Nyx manages the volume and can fence each node, set fencing to resource-and-stonith and fence-peer to "/run/nyx/programs/drbd-fence-peer ${name}" on every node, and run drbdadm adjust ${name}.`,
         };
+      }),
+    ),
+};
+
+const drbdUnsupported: FindingKind = {
+  severity: 'fault',
+  look: ({ configuration, hosts }) =>
+    (configuration ? replicatedDisks(configuration) : []).flatMap(({ name }) =>
+      UNSUPPORTED_DRBD_FEATURES.flatMap((feature) => {
+        const nodes = hosts.flatMap(({ node, facts }) =>
+          facts.drbdPolicies.some((each) => each.name === name && each.unsupported.includes(feature)) ? node : [],
+        );
+        return nodes.length === 0 ? [] : { nodes, ...describeUnsupportedDrbd({ name, feature }) };
       }),
     ),
 };
@@ -339,6 +354,7 @@ export const FAILOVER_READINESS = {
   'fencing-lies': fencingLies,
   'not-fenced': notFenced,
   'drbd-calls-pacemaker': drbdCallsPacemaker,
+  'drbd-unsupported': drbdUnsupported,
   'secret-differs': secretDiffers,
   'key-rotation-due': fromStatus('NYX_CLUSTER_KEY_ROTATION_DUE'),
   'drbd-can-lose-writes': drbdCanLoseWrites,

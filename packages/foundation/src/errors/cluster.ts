@@ -353,6 +353,11 @@ export const CLUSTER_ERRORS = {
       'A node cannot continue with its own replica of a DRBD volume, because the disk is incomplete or missing, or DRBD has refused.',
     remedy: 'Start the node with the other replica. If its data is lost too, create a new volume and restore a backup.',
   },
+  NYX_CLUSTER_DRBD_UNSUPPORTED: {
+    meaning:
+      "A DRBD resource has a third host or uses DRBD's own quorum. Nyx keeps managing it, but a failure can keep its service down.",
+    remedy: "Use exactly two DRBD hosts and DRBD's fencing instead of its quorum, as described in docs/guides/drbd.md.",
+  },
   NYX_CLUSTER_DATA_PARTED: {
     meaning:
       'A replicated disk is no longer replicating: both nodes wrote to it while disconnected (split brain), or it was disconnected manually.',
