@@ -204,7 +204,11 @@ function* seriousProblemsStayOpen({ status }: Sample) {
   if (bad)
     yield (!isBad(verdict) || verdict.severity === 'ok') &&
       `the cluster is ${verdict.state} (${verdict.severity}), but ${bad.id} is ${bad.state}`;
-  const unfenced = fencing.pending.find(({ lastError }) => lastError !== null);
+  // An order to reset by watchdog has no device. A node that must win at the witness again cannot know yet whether it has failed.
+  const isUndecided = status.witness !== null && verdict.severity === 'unknown';
+  const unfenced = fencing.pending.find(
+    ({ state, lastError }) => lastError !== null && !(state === 'no-device' && isUndecided),
+  );
   if (unfenced)
     yield verdict.severity !== 'critical' &&
       `the severity is ${verdict.severity}, but fencing of ${unfenced.target} fails`;

@@ -14,6 +14,8 @@ interface Written {
   readonly change: AttributeChange;
   readonly manager: ManagerProcess;
   isAnswered: boolean;
+  /** The write is permanent, and another partition of an unfenced cluster may replace it (agent-programs.md). */
+  mayBeOverruled: boolean;
 }
 
 const SCOPES = ['transient', 'private', 'permanent'] as const;
@@ -76,7 +78,7 @@ export class WritingAgents implements ManagedChecker {
       value,
       delayMs,
     };
-    const written: Written = { change, manager, isAnswered: false };
+    const written: Written = { change, manager, isAnswered: false, mayBeOverruled: false };
     this.#open.set(writeId, written);
     this.#latest.set(`${host.name} ${scope}`, written);
     manager.take({ type: 'write-attributes', writeId, changes: [change] });
@@ -89,6 +91,7 @@ export class WritingAgents implements ManagedChecker {
       this.#open.delete(writeId);
       if (!written || refusal !== null) continue;
       written.isAnswered = true;
+      written.mayBeOverruled = written.change.scope === 'permanent' && this.#hasRival(host);
       if (this.#latest.get(`${host.name} ${written.change.scope}`) === written) this.#compare(host, written);
     }
   }
@@ -100,9 +103,17 @@ export class WritingAgents implements ManagedChecker {
   atRest(): void {
     for (const written of this.#latest.values()) {
       const host = this.#cluster.host(written.change.owner);
-      if (!written.isAnswered || host.manager !== written.manager) continue;
+      if (!written.isAnswered || written.mayBeOverruled || host.manager !== written.manager) continue;
       for (const each of this.#cluster.hosts) if (each.hasTakenPart) this.#compare(each, written);
     }
+  }
+
+  /** Whether the host continues without a node that it has lost and not fenced, and that may continue too. */
+  #hasRival({ manager }: ManagedHost): boolean {
+    if (manager?.core.configuration?.fencing.enabled !== false) return false;
+    const { nodes, primary } = manager.core.state;
+    const isLost = (name: string): boolean => nodes.some((node) => node.name === name && node.condition === 'lost');
+    return this.#cluster.hosts.some(({ name }) => isLost(name) && !primary.component.members.includes(name));
   }
 
   #compare(reader: ManagedHost, { change }: Written): void {

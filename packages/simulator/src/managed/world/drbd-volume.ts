@@ -98,7 +98,9 @@ export class DrbdVolume implements ManagedChecker {
     const replica = this.#replicas.get(host);
     const peer = this.#peerOf(host);
     if (!replica || !peer) return false;
-    const canConnect = this.#isLinkUp && present.includes(peer) && (peer.canLaunch || this.#isConnected);
+    const isPeerInStandby = host.manager?.core.state.committed.attributes[peer.name]?.standby === true;
+    const canStartPeer = peer.canLaunch && !isPeerInStandby;
+    const canConnect = this.#isLinkUp && present.includes(peer) && (canStartPeer || this.#isConnected);
     // Only its holder releases a claim, and the other host cannot know whether the holder has written under it.
     if (this.#ahead === peer || claimantOn(host) === peer.name) return canConnect && peer.isFit;
     return canConnect || replica.wasUpToDate || this.#ahead === host || this.#terms.promotesConsistent;
