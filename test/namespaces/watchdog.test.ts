@@ -1,7 +1,5 @@
 /** Tests the watchdog that the manager arms for a witness, with the lab's model device and no fence device. */
-import type { StatusView } from '@nyx/contract';
 import { describe, expect, it } from 'vitest';
-import { nodeOf, PAGE_RESOURCE } from '../../tools/lab/cluster-session.ts';
 import { waitFor } from '../../tools/lab/deadline.ts';
 import { LabWitness } from '../../tools/lab/witness.ts';
 import { DEADLINE_MS, otherThan, outputOf, useCluster } from './bed.ts';
@@ -59,35 +57,5 @@ describe.skipIf(!canMakeNodes)('the watchdog of a witness', () => {
     expect(await session.activeNode()).toBe(outcome.backOnNode ? active : survivor);
     // The file is empty if the machine was too busy for a valid measurement.
     expect(await outputOf(session, active, 'ls', '/var/lib/nyx/ring')).toContain('watchdog-reset-time');
-  });
-
-  // This test must be the last, because the node stays unfit.
-  it('lets a node that cannot launch agents even after its reset rejoin only after the takeover', async () => {
-    const session = cluster();
-    await untilReady();
-    const unfit = await session.activeNode();
-    const survivor = otherThan(session, unfit);
-    // The takeover must outlast the watchdog's wait by more than the node needs to rejoin.
-    const { document } = await session.lab.api(survivor).configuration();
-    const slow = document.replace(/res_ip:\n.*?operations: \{/s, '$& start: { start-delay: 15s },');
-    expect(slow).not.toBe(document);
-    expect(await session.lab.exec(survivor, ['nyxctl', 'config', 'apply', '-'], slow)).toMatchObject({ status: 0 });
-    await untilReady();
-    const { boots } = await session.lab.machine(unfit);
-    const fault = 'mkdir -p /run/nyx/operations; mount --bind -o ro /run/nyx/operations /run/nyx/operations';
-    await outputOf(session, unfit, 'sh', '-c', `echo '${fault}' >/srv/at-boot; sh -e /srv/at-boot`);
-    const isUnfit = ({ nodes }: StatusView) => nodes.some((node) => node.state === 'online' && node.unfit);
-    await session.untilStatus('an unfit node', DEADLINE_MS, isUnfit);
-
-    await outputOf(session, survivor, 'nyxctl', 'node', 'fence', unfit, `--confirm=${unfit}`);
-    await waitFor('the reset', DEADLINE_MS, async () => (await session.lab.machine(unfit)).boots > boots);
-    const rejoined = await waitFor('the unfit node to rejoin', DEADLINE_MS, async () => {
-      const status = await session.lab.api(survivor).status();
-      return isUnfit(status) && status;
-    });
-    expect(nodeOf(rejoined, PAGE_RESOURCE)).toBe(survivor);
-    await session.untilStatus('a ready witness', DEADLINE_MS, ({ witness }) => witness?.state === 'ready');
-    expect(await session.activeNode()).toBe(survivor);
-    expect(await session.lab.machine(unfit)).toMatchObject({ boots: boots + 1 });
   });
 });

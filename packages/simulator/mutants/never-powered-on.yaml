@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/powered-on-into-partition.t
 edits:
   - file: packages/crm/src/dc/fencing/fencing-reconciler.ts
     find: |
-      isPowerOnDue = hasTakeoverEnded(view.state)
+      isPowerOnDue = view.state.settled
     replace: |
       isPowerOnDue = false

@@ -12,6 +12,7 @@ import { revokedUseIdentity } from '../replicated/reporting/credential-uses.ts';
 import { reportingOf } from '../replicated/reporting/journal.ts';
 import { describeFailedStops, unfencingError } from '../replicated/rules/access.ts';
 import { describeLaunchFailure, reportedLaunchFailures } from '../replicated/rules/launch-reports.ts';
+import { canResetItself } from '../replicated/rules/self-reset.ts';
 import { bansIn } from '../replicated/state/agent-attributes.ts';
 import { type DeviceRecord, findBlocked, findNode, isNodeOnline } from '../replicated/state/cluster-state.ts';
 import { failedStopsOn } from '../replicated/state/failures.ts';
@@ -81,15 +82,20 @@ function reportedProblems({ state, self, isCurrent, ownProblems }: StatusInput):
 }
 
 /** For this node, uses the local observation, because a node that has not joined can report nothing. */
-const unfitWarnings = ({ state, ownFitness }: StatusInput): DetailedWarning[] =>
+const unfitWarnings = ({ state, configuration, ownFitness }: StatusInput): DetailedWarning[] =>
   [ownFitness, ...state.nodes.filter((node) => isOnline(node) && node.name !== ownFitness.name)].flatMap((node) => {
     const reason = unfitReason(node);
     if (reason === null) return [];
     const { name } = node;
-    const remedy =
+    const repair =
       node.diskError === null
         ? t`Check the system disk, the free space in /run and the process limit on ${name}.`
         : t`Repair the system disk of ${name}. Until then, or until ${name} leaves the cluster, changes are refused.`;
+    const powerOff =
+      node.launchError !== null && canResetItself(state, configuration, name)
+        ? t`A reset by its watchdog can bring ${name} back before a takeover. If it cannot be repaired, power it off, which interrupts its services.`
+        : null;
+    const remedy = joinSentences([repair, powerOff]);
     const problem = { kind: 'node', identity: ['unfit'], nodes: [name] } as const;
     return [{ ...warning('NYX_CLUSTER_NODE_UNFIT', renderPhrase(reason), remedy), problem }];
   });

@@ -96,50 +96,44 @@ it('offers no recovery as an action to a lone node that cannot store it', () => 
   expect(step()?.text).toMatch(/^No reachable node can write.*Start or reconnect.*nyxctl recover$/);
 });
 
-describe('a node with only a watchdog, which cannot launch agents even after its reset', () => {
-  function sickScene() {
-    const text = document('', 2, { witness: WITNESS, fencing: 'none', hasClientProbe: true });
-    // The takeover outlasts the watchdog's wait by more than the host needs to rejoin.
-    const scene = Scene.started({
-      document: text,
-      agent: ({ kind }) => (kind === 'start' ? { durationMs: 6000 } : null),
-    });
+describe('a node with only a watchdog, which cannot launch agents', () => {
+  function sickScene(timing = '') {
+    const text = document(timing, 2, { witness: WITNESS, fencing: 'none', hasClientProbe: true });
+    const scene = Scene.started({ document: text });
     scene.awaitWitness();
     new SimulatedClients(scene.cluster);
     sicken(scene, 'node-1', 'no launches');
     return scene;
   }
+  const resets = (scene: Scene) => scene.log.filter((line) => line.startsWith('reset'));
 
-  function expectTakeoverAfterOneReset(scene: Scene): void {
+  it('is to be powered off instead of fenced', () => {
+    const scene = sickScene();
+    const { problems } = scene.core('node-2').status().verdict;
+    expect(problems.find(({ code }) => code === UNFIT)?.nextStep).toEqual({
+      text: expect.stringMatching(/power it off, which interrupts its services\.$/),
+      action: null,
+    });
+    scene.lose('node-1');
+    scene.expectService('node-2');
+  });
+
+  it('rejoins as soon as a reset has cured it, and is not said to resist fencing meanwhile', () => {
+    const scene = sickScene();
+    scene.crash('web');
     const summaries = new Set<string>();
     scene.runUntil(() => {
       for (const { manager } of scene.cluster.hosts)
         for (const { summary } of manager?.core.status().verdict.problems ?? []) summaries.add(summary);
       scene.runFor(250);
-      return scene.placeOf('web') === 'node-2';
+      if (resets(scene).length > 0) cure(scene.host('node-1'));
+      return resets(scene).length > 0 && scene.core('node-2').status().nodes[0]?.state === 'online';
     });
     expect([...summaries].join('\n')).not.toContain('could not be fenced');
-    scene.runUntil(() => scene.core('node-2').status().nodes[0]?.state === 'online', 20_000, 'node-1 back');
+    expect(scene.log).not.toContain('start disk node-2');
     scene.runFor(200_000);
-    expect(scene.log.filter((line) => line.startsWith('reset'))).toEqual(['reset node-1']);
-    expect(scene.placeOf('web')).toBe('node-2');
-  }
-
-  it('rejoins only after the takeover of a failed service', () => {
-    const scene = sickScene();
-    scene.crash('web');
-    expectTakeoverAfterOneReset(scene);
-  });
-
-  it('rejoins only after the takeover if an operator fences it, as the status advises', () => {
-    const scene = sickScene();
-    const { problems } = scene.core('node-2').status().verdict;
-    expect(problems.find(({ code }) => code === UNFIT)?.nextStep?.action).toMatchObject({
-      type: 'fence',
-      node: 'node-1',
-    });
-    scene.submit('node-2', { type: 'fence', node: 'node-1', confirm: 'node-1' });
-    expectTakeoverAfterOneReset(scene);
+    expect(scene.placeOf('web')).not.toBeNull();
+    expect(resets(scene)).toEqual(['reset node-1']);
   });
 });
 

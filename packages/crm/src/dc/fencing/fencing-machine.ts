@@ -6,11 +6,9 @@
  * event, which selects the state. So a new DC resumes an operation in the same way as the previous DC ran it. The
  * machine adds the timing. When a step is due, it makes a request, and `fencing-reconciler.ts` sends the message.
  */
-
 import { assign, setup } from 'xstate';
 import type { FencingPhase } from '../../replicated/machines/fencing-region.ts';
 import type { Harmless } from '../../replicated/machines/machine.ts';
-import { TAKEOVER_MAX_MS } from '../../replicated/rules/power-on.ts';
 import type { Turns } from './turns.ts';
 
 /** When the attempts of one operation may begin. Times are on this node's monotonic clock. */
@@ -72,6 +70,8 @@ const BACK_OFF_MAX_MS = 30_000;
 const NO_DEVICE_RETRY_MS = 5_000;
 /** The pause between power status queries during the first delay, and after an attempt has failed. */
 export const QUERY_PAUSE_MS = { first: 500, afterFailure: 2000 } as const;
+/** A host is powered on again after this time even if the takeover has not finished. */
+const TAKEOVER_MAX_MS = 120_000;
 
 /** How long to wait after `attempt` attempts have failed: twice as long each time, within bounds. */
 export const backOffMs = (attempt: number): number =>

@@ -9,10 +9,10 @@ import type { SnapshotFrom } from 'xstate';
 import type { Effects } from '../../effects.ts';
 import type { ConsequenceOf } from '../../replicated/apply/context.ts';
 import { advance, begin } from '../../replicated/machines/machine.ts';
+import { isLeaving } from '../../replicated/machines/node-machine.ts';
 import { type Fencing, fencingStep } from '../../replicated/messages/fencing-messages.ts';
 import { isFabricDevice } from '../../replicated/rules/access.ts';
 import { isAboutToExit } from '../../replicated/rules/departure.ts';
-import { hasTakeoverEnded } from '../../replicated/rules/power-on.ts';
 import { findNode } from '../../replicated/state/cluster-state.ts';
 import { fencingOf, fencingOperations, isPending, pendingFencing } from '../../replicated/state/fencing-operation.ts';
 import { usesFenceRace } from '../../replicated/state/witness-terms.ts';
@@ -84,7 +84,8 @@ export class FencingReconciler {
       ({ target, phase }) => phase !== 'running' && !needs.some((need) => need.target === target),
     );
     for (const { target } of needless) this.#send(view, target, { step: 'cancelled' }, effects);
-    const isPowerOnDue = hasTakeoverEnded(view.state);
+    // A node that is shutting down waits for the power-on, and the fenced host may be its only successor.
+    const isPowerOnDue = view.state.settled || view.state.nodes.some(isLeaving);
     for (const { target } of fencingOperations(view.state)) {
       this.#observe(view, target, effects);
       this.#take(view, target, { type: 'PLANNED', isPowerOnDue }, effects);

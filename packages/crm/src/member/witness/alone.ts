@@ -1,10 +1,7 @@
 /** The procedures of a node whose peer is absent: it contends for the witness, keeps the record, and waits out the peer's watchdog. */
 import { CONTEST_DELAY_MS, detectionExcessMs, type WitnessLocation } from '@nyx/config';
 import { isAboutToExit } from '../../replicated/rules/departure.ts';
-import { hasTakeoverEnded, TAKEOVER_MAX_MS } from '../../replicated/rules/power-on.ts';
-import { findNode, type NodeRecord } from '../../replicated/state/cluster-state.ts';
-import { isUnlaunchable } from '../../replicated/state/fitness.ts';
-import { instancesOn } from '../../replicated/state/instance.ts';
+import { findNode } from '../../replicated/state/cluster-state.ts';
 import { mayTakeOver } from '../../replicated/state/overrides.ts';
 import {
   hasCastingVote,
@@ -31,8 +28,6 @@ import { pause, type Steps, until } from './procedure.ts';
 import type { Reading } from './record.ts';
 
 const RETRY_MS = { beforeDefeat: 100, afterDefeat: 1000 } as const;
-/** How often an enforced silence is prolonged, and by how much. */
-const KEEP_OUT_MS = { every: 1000, ahead: 3000 } as const;
 
 const hasRebooted = ({ self, replica }: Member): boolean => findNode(replica.state, self.name)?.boot !== self.boot;
 
@@ -180,36 +175,6 @@ export function* keepRecord(member: Member): Steps {
   }
 }
 
-/**
- * Whether the peer was ordered to reset itself while it could not launch an agent. If that fault outlasts the boot, the peer
- * returns with resources that it cannot probe, and nothing can be started. A fence device would keep it off during the
- * takeover. A watchdog cannot, so this node does not answer it for that time.
- */
-const mustStayOut = ({ state }: Member['replica'], peer: NodeRecord): boolean =>
-  peer.condition === 'lost' &&
-  peer.probation?.joinedMs === null &&
-  instancesOn(state, peer.name).some((each) => isUnlaunchable(state, each));
-
-/** A host can boot before this node has won. See {@link mustStayOut}. */
-export function* keepOutDuringContest(member: Member): Steps {
-  const peer = peerOf(member);
-  const enforceMs = peer && mustStayOut(member.replica, peer) ? selfFencingMs(member.replica.state, peer.name) : null;
-  if (peer && enforceMs !== null) yield { kind: 'ask-silence', peer: peer.name, enforceMs };
-}
-
-/** Prolongs the silence in short steps, so that it ends by itself if this manager does. See {@link mustStayOut}. */
-function* keepOutDuringTakeover({ replica }: Member, peer: NodeRecord, fencedAfterMs: number): Steps {
-  const isDone = (): boolean => peer.condition !== 'lost' && hasTakeoverEnded(replica.state);
-  let silentMs = fencedAfterMs;
-  while (!isDone() && silentMs < fencedAfterMs + TAKEOVER_MAX_MS) {
-    const answer = yield { kind: 'ask-silence', peer: peer.name, enforceMs: silentMs + KEEP_OUT_MS.ahead };
-    // A restart of the ring, or a stall of this manager, has ended the silence.
-    if (answer.kind !== 'silence' || answer.silentMs < silentMs) return;
-    silentMs = Math.floor(answer.silentMs);
-    yield pause(KEEP_OUT_MS.every, isDone);
-  }
-}
-
 /** Reports the peer as fenced once the ring has not heard it for the promised time (rule 5). */
 export function* awaitSelfFencing(member: Member): Steps {
   const { replica } = member;
@@ -225,16 +190,11 @@ export function* awaitSelfFencing(member: Member): Steps {
     const { nowMs } = member.step();
     member.waitingSinceMs ??= nowMs;
     // At first the peer may rejoin. But if a lossy link or a broken manager prevents that, each heartbeat would restart the wait.
-    const isOverdue = nowMs - member.waitingSinceMs > waitMs / 2;
-    const staysOut = mustStayOut(replica, peer);
-    const enforceMs = staysOut ? waitMs + KEEP_OUT_MS.ahead : isOverdue ? waitMs : 0;
+    const enforceMs = nowMs - member.waitingSinceMs > waitMs / 2 ? waitMs : 0;
     const answer = yield { kind: 'ask-silence', peer: peer.name, enforceMs };
     const silentMs = answer.kind === 'silence' ? Math.floor(answer.silentMs) : null;
-    if (silentMs !== null && silentMs >= waitMs) {
-      sendStep(member, { kind: 'self-fenced', target: peer.name, silentMs });
-      if (staysOut) yield* keepOutDuringTakeover(member, peer, silentMs);
-      return;
-    }
+    if (silentMs !== null && silentMs >= waitMs)
+      return sendStep(member, { kind: 'self-fenced', target: peer.name, silentMs });
     yield pause(silentMs === null ? RETRY_MS.beforeDefeat : waitMs - silentMs);
   }
 }

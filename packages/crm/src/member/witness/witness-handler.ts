@@ -7,7 +7,7 @@ import type { WitnessHealth } from '../../replicated/messages/witness-messages.t
 import { couldContinue, dependsOnWitness, usesWitness } from '../../replicated/state/witness-terms.ts';
 import type { Phrase } from '../../reporting/phrases.ts';
 import { refusalFor } from '../../reporting/refusals.ts';
-import { awaitSelfFencing, contend, keepOutDuringContest, keepRecord, limitContest } from './alone.ts';
+import { awaitSelfFencing, contend, keepRecord, limitContest } from './alone.ts';
 import { type Member, type MemberParts, peerOf, sendStep } from './member.ts';
 import { Procedure, pause, type Steps, until } from './procedure.ts';
 import { resign } from './resignation.ts';
@@ -130,8 +130,7 @@ export class WitnessHandler {
     }
     if (situation === 'unagreed' || !usesWitness(state) || this.#lacksOnlyFencing) return [];
     if (situation === 'alone') return [keepRecord(member), awaitSelfFencing(member)];
-    if (inSync && partitionRole === 'non-primary') return [limitContest(member)];
-    return [contend(member), limitContest(member), keepOutDuringContest(member)];
+    return inSync && partitionRole === 'non-primary' ? [limitContest(member)] : [contend(member), limitContest(member)];
   }
 
   /** Begins the handover of a node that has stopped its resources for a shutdown. */

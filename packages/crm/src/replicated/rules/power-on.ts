@@ -1,16 +1,9 @@
-/** Decides when a fenced node may return, and with which fencing level an administrator powers it on (decision 0115). */
+/** Decides whether an administrator may power a node on now, and with which fencing level (decision 0115). */
 
 import { devicesFor, type FenceDevice, levelDefect, restoresPower } from '@nyx/config';
 import { type Refusal, refusalFor } from '../../reporting/refusals.ts';
-import { isLeaving } from '../machines/node-machine.ts';
-import { type ClusterState, type ConfiguredState, findNode } from '../state/cluster-state.ts';
+import { type ConfiguredState, findNode } from '../state/cluster-state.ts';
 import { isFencingRequested, isPending } from '../state/fencing-operation.ts';
-
-/** A fenced host may return after this time even if the takeover has not ended. */
-export const TAKEOVER_MAX_MS = 120_000;
-
-/** Whether a fenced host may return. A node that is shutting down waits for that, because the host may be its only successor. */
-export const hasTakeoverEnded = ({ settled, nodes }: ClusterState): boolean => settled || nodes.some(isLeaving);
 
 /** Returns the first device of the level that would power the node on, or the refusal. `wanted` names that device. */
 export function powerOnDevice(

@@ -65,6 +65,7 @@ export interface HealthFacts {
   /** More exact than the status, which lists a node without a manager as joining, and a lost one as being fenced. */
   readonly conditionOf: (node: string) => NodeCondition | undefined;
   readonly canPowerOn: (node: string) => boolean;
+  /** Whether a fencing keeps the node out of the takeover. After a watchdog reset, it can return and block that again. */
   readonly canFence: (node: string) => boolean;
   readonly hasDiskError: (node: string) => boolean;
   readonly hasLaunchError: (node: string) => boolean;
@@ -133,7 +134,8 @@ function permissionsOf({ state, configuration, partitionRole, isCurrent }: Statu
     canPowerOn: (node: string) => view !== null && may(view, 'commit') && hasWorkingPowerOn(view, node),
     canFence: (node: string) =>
       view?.configuration.fencing.enabled === true &&
-      (devicesFor(view.configuration, node).length > 0 || canResetItself(state, configuration, node)),
+      (devicesFor(view.configuration, node).length > 0 ||
+        (canResetItself(state, configuration, node) && !findNode(state, node)?.launchError)),
     isUnmanaged: (resource: string) => view !== null && unmanagedRefusal(state, view.configuration, resource) !== null,
     hasDiskError: (node: string) => Boolean(findNode(state, node)?.diskError),
     hasLaunchError: (node: string) => Boolean(findNode(state, node)?.launchError),
