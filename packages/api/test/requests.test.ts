@@ -73,6 +73,11 @@ describe('a change', () => {
     [post('/resources/res_ip/stop'), { type: 'stop', resource: 'res_ip' }],
     [post('/resources/nyx-service/start'), { type: 'start', resource: 'nyx-service' }],
     [post('/resources/res_ip/restart'), { type: 'restart', resource: 'res_ip' }],
+    [post('/cleanup', { acceptDataLoss: true }), { type: 'cleanup', resource: null, node: null, acceptDataLoss: true }],
+    [
+      post('/resources/res_ip/cleanup', { acceptDataLoss: true }),
+      { type: 'cleanup', resource: 'res_ip', node: null, acceptDataLoss: true },
+    ],
     [post('/cleanup'), { type: 'cleanup', resource: null, node: null }],
     [post('/daemon/stop', { stopServices: true }), { type: 'leave', stopServices: true }],
     [post('/daemon/stop'), { type: 'leave', stopServices: false }],

@@ -147,6 +147,8 @@ function assessed(
     canFence: () => false,
     hasDiskError: () => false,
     hasLaunchError: () => false,
+    staleReplicas: [],
+    releasedBy: () => undefined,
     isUnmanaged: () => false,
     canStoreCommands: true,
     canStoreRecovery: true,

@@ -51,6 +51,7 @@ describe('a command that changes the cluster', () => {
       ['maintenance', 'off', 'nyx-primary', 'nyx-service', 'res_ip'],
       { type: 'maintenance', begins: false, nodes: ['nyx-primary'], resources: ['nyx-service', 'res_ip'] },
     ],
+    [['cleanup', '--yes'], { type: 'cleanup', resource: null, node: null, acceptDataLoss: true }],
     [['cleanup'], { type: 'cleanup', resource: null, node: null }],
     [['cleanup', 'res_ip', '--node', 'nyx-primary'], { type: 'cleanup', resource: 'res_ip', node: 'nyx-primary' }],
     [
@@ -214,6 +215,24 @@ describe('a command that changes the cluster', () => {
     const { code, stdout, stderr } = await bed.ask('standby', 'nyx-primary');
     expect([code, stdout]).toEqual([4, '']);
     await expect(timeless(stderr, bed)).toMatchFileSnapshot('golden/change-refused.txt');
+  });
+
+  it.each([
+    [[true], 0, [undefined, true]],
+    [[false], 4, [undefined]],
+    [null, 4, [undefined]],
+  ])('repeats a cleanup that can lose data only if confirmed: %j', async (answers, code, consents) => {
+    const sent: unknown[] = [];
+    const submit = bed.service.submit.bind(bed.service);
+    bed.service.submit = async (command, ...rest) => {
+      const consent = command.type === 'cleanup' ? command.acceptDataLoss : null;
+      sent.push(consent);
+      if (!consent) throw new NyxError('NYX_CLUSTER_STALE_REPLICA', 'writes would be lost');
+      return submit(command, ...rest);
+    };
+    const finished = await (answers ? bed.answer(answers, 'cleanup') : bed.ask('cleanup'));
+    expect([finished.code, sent]).toEqual([code, consents]);
+    expect(finished.stderr).toContain('would be lost');
   });
 
   it('exits with 1 on an internal error in the manager', async () => {

@@ -9,3 +9,16 @@ it.each([
   const act = ACTS.acknowledge(completeProblem({ kind, identity: [], summary: '', nextStep: null }, new Set()));
   expect((['viewer', 'operator', 'administrator'] as const).filter((role) => isPermitted(act, role))).toEqual(roles);
 });
+
+it.each(['data', ''])(
+  'gives up data only in the forced form of the cleanup of "%s", which must be typed',
+  (resource) => {
+    const { forced, ...plain } = ACTS.cleanup(resource);
+    expect(JSON.stringify(plain)).not.toContain('acceptDataLoss');
+    expect(forced).toMatchObject({
+      weight: 'grave',
+      body: { acceptDataLoss: true },
+      planned: { acceptDataLoss: true },
+    });
+  },
+);

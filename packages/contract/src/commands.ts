@@ -113,6 +113,9 @@ export const ClusterCommand = Type.Union(
     Type.Object({ type: Type.Literal('unacknowledge'), id: Type.String() }),
     Type.Object({
       type: Type.Literal('cleanup'),
+      acceptDataLoss: Type.Optional(
+        Type.Boolean({ description: 'Proceed even if a replica that has missed writes could be promoted.' }),
+      ),
       skipsFenceDevices: Type.Optional(
         Type.Literal(true, { description: 'Keep the errors of fence devices, and any distrust of them.' }),
       ),

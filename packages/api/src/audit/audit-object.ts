@@ -3,7 +3,8 @@ import { type ClusterService, HostStepRequest } from '@nyx/contract';
 import type { FastifyRequest } from 'fastify';
 
 /** Fields of the path and the body. No other field is recorded, so a new route cannot leak a secret by default. */
-const REQUEST_FIELDS = 'name id user role node nodes resources confirm on stopServices votes version step'.split(' ');
+const REQUEST_FIELDS =
+  'name id user role node nodes resources confirm on stopServices acceptDataLoss votes version step'.split(' ');
 /** The identity of a credential that the request has created, and the resources of a validation by agents. */
 const RESPONSE_FIELDS = ['id', 'name', 'user', 'role', 'expiresAt', 'replaces', 'validated', 'unvalidated'];
 const LIST_LENGTH_MAX = 32;

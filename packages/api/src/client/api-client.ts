@@ -162,7 +162,13 @@ export interface ApiClient {
   /** Acknowledges a problem of the verdict. The client must have a reason. */
   acknowledge(id: string): Promise<CommandAnswer>;
   unacknowledge(id: string): Promise<CommandAnswer>;
-  cleanup(resource: string | null, node: string | null, wait: Wait | null): Promise<CommandAnswer>;
+  /** Fails with `NYX_CLUSTER_STALE_REPLICA` if it could promote a stale replica, unless `acceptDataLoss` is true. */
+  cleanup(
+    resource: string | null,
+    node: string | null,
+    wait: Wait | null,
+    acceptDataLoss?: boolean,
+  ): Promise<CommandAnswer>;
   leave(stopServices: boolean, wait: Wait | null): Promise<CommandAnswer>;
   announceRestart(withinMs: number): Promise<CommandAnswer>;
   /** Returns the ring status of the node that serves the request. */
@@ -525,8 +531,12 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
     move: (resource, node, wait) => change(`/api/v1/resources/${segment(resource)}/move`, { node }, wait),
     acknowledge: (id) => change(`/api/v1/acknowledgments/${segment(id)}`, undefined, null),
     unacknowledge: (id) => change(`/api/v1/acknowledgments/${segment(id)}`, undefined, null, 'DELETE'),
-    cleanup: (resource, node, wait) =>
-      change(resource === null ? '/api/v1/cleanup' : `/api/v1/resources/${segment(resource)}/cleanup`, { node }, wait),
+    cleanup: (resource, node, wait, acceptDataLoss) =>
+      change(
+        resource === null ? '/api/v1/cleanup' : `/api/v1/resources/${segment(resource)}/cleanup`,
+        { node, acceptDataLoss },
+        wait,
+      ),
     ...localNodeCalls(transport, change),
     certificate: () => ask('/api/v1/certificate'),
     setSiteCertificate: (site, scope) =>

@@ -10,6 +10,7 @@ import {
   ChangeQuery,
   COMMAND_RESPONSES,
   executeCommand,
+  optionalBody,
   requireKnownNode,
   requireResource,
 } from '../server/command-route.ts';
@@ -24,6 +25,22 @@ const NodeChoice = (description: string) =>
     ),
     Type.Null(),
   ]);
+const CleanupBody = optionalBody(
+  Type.Object(
+    {
+      node: Type.Optional(
+        Type.Union([Type.String(), Type.Null()], {
+          description: 'The node on which to clear failures. If null or omitted, all nodes.',
+        }),
+      ),
+      acceptDataLoss: Type.Optional(
+        Type.Boolean({ description: 'Proceed even if a replica that has missed writes could be promoted.' }),
+      ),
+    },
+    { additionalProperties: false },
+  ),
+);
+const STALE_REPLICA_RULE = 'Refused if it could promote a stale replica, unless `acceptDataLoss` is true.';
 
 type App = Parameters<RoutePlugin>[0];
 
@@ -141,10 +158,11 @@ function cleanupRoutes(app: App, service: ClusterService): void {
       schema: {
         operationId: 'cleanupResource',
         summary: 'Clear the failures of a resource',
+        description: STALE_REPLICA_RULE,
         tags: ['resources'],
         params: ResourceParams,
         querystring: ChangeQuery,
-        body: NodeChoice('The node on which to clear failures. If null or omitted, all nodes.'),
+        body: CleanupBody,
         response: COMMAND_RESPONSES,
       },
     },
@@ -152,7 +170,8 @@ function cleanupRoutes(app: App, service: ClusterService): void {
       requireResource(service, params.id);
       const node = body?.node ?? null;
       if (node !== null) requireKnownNode(service, node);
-      return executeCommand(service, { type: 'cleanup', resource: params.id, node }, query, reply);
+      const consent = body?.acceptDataLoss && { acceptDataLoss: true };
+      return executeCommand(service, { type: 'cleanup', resource: params.id, node, ...consent }, query, reply);
     },
   );
 
@@ -162,9 +181,10 @@ function cleanupRoutes(app: App, service: ClusterService): void {
       schema: {
         operationId: 'cleanupAll',
         summary: 'Clear the failures of all resources',
+        description: STALE_REPLICA_RULE,
         tags: ['resources'],
         querystring: ChangeQuery,
-        body: NodeChoice('The node on which to clear failures. If null or omitted, all nodes.'),
+        body: CleanupBody,
         response: COMMAND_RESPONSES,
       },
     },
@@ -173,7 +193,8 @@ function cleanupRoutes(app: App, service: ClusterService): void {
       if (node !== null) requireKnownNode(service, node);
       // Trusting a device that has reported a false fencing can run a service twice, so that needs an administrator.
       const limit = reply.request.principal?.role === 'administrator' ? {} : { skipsFenceDevices: true as const };
-      return executeCommand(service, { type: 'cleanup', resource: null, node, ...limit }, query, reply);
+      const consent = body?.acceptDataLoss && { acceptDataLoss: true };
+      return executeCommand(service, { type: 'cleanup', resource: null, node, ...limit, ...consent }, query, reply);
     },
   );
 }

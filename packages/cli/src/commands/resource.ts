@@ -1,4 +1,5 @@
 /** `move` and `cleanup`: move a resource to another node, and clear recorded failures. */
+import { capitalized, isNyxError, printable, withPeriod } from '@nyx/foundation';
 import { CHANGE_OPTIONS, runChange } from '../change.ts';
 import type { Command } from '../command.ts';
 
@@ -20,15 +21,32 @@ export const move: Command = {
 
 export const cleanup: Command = {
   argumentsUsage: '[RESOURCE]',
-  options: { node: { value: 'NODE', help: 'Clear only the failures on the given node' }, ...CHANGE_OPTIONS },
+  options: {
+    node: { value: 'NODE', help: 'Clear only the failures on the given node' },
+    yes: { help: 'Proceed even if a replica that has missed writes could be promoted' },
+    ...CHANGE_OPTIONS,
+  },
   details: [
     'The cluster then tries the failed resources again. Without RESOURCE, clears the failures of all resources.',
+    'If that could promote a failed replica while its last primary is not running, the command asks for confirmation.',
   ],
   examples: ['nyxctl cleanup res_nginx', 'nyxctl cleanup --node nyx-primary'],
   async run(context, [resource = null], options) {
-    return runChange(context, options, {
-      ask: (wait) => context.api().cleanup(resource, options.value('node'), wait),
-      next: 'status',
-    });
+    const { terminal } = context;
+    const send = (acceptDataLoss: boolean) =>
+      runChange(context, options, {
+        ask: (wait) => context.api().cleanup(resource, options.value('node'), wait, acceptDataLoss),
+        next: 'status',
+      });
+    try {
+      return await send(options.has('yes'));
+    } catch (error) {
+      const isStale = isNyxError(error) && error.code === 'NYX_CLUSTER_STALE_REPLICA';
+      if (!isStale || terminal.confirm === null || options.has('json')) throw error;
+      terminal.note(withPeriod(capitalized(printable(error.message))));
+      // The remedy says how to keep the data.
+      if (!(await terminal.confirm('Give up those writes?'))) throw error;
+      return send(true);
+    }
   },
 };

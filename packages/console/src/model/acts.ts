@@ -7,8 +7,8 @@ import { needsAdministrator } from '@nyx/contract/problem-kinds';
 import { shellWord } from '@nyx/foundation/printable';
 
 /**
- * How disruptive an action is. `light`: easily undone. `moving`: clients notice it. `grave`: causes a lasting outage,
- * so the operator must type the target's name.
+ * How disruptive an action is. `light`: easily undone. `moving`: clients notice it. `grave`: causes a lasting outage
+ * or can lose data, so the operator must type the target's name.
  */
 export type Weight = 'light' | 'moving' | 'grave';
 
@@ -37,7 +37,7 @@ export interface Act {
   readonly group?: string | null;
   /** The command to check and preview. Null if the action affects no resource. */
   readonly planned: PlannedCommand | null;
-  /** The form to offer if the manager objects that a service would stop. */
+  /** The form to offer if the manager objects that a service would stop, or that data could be lost. */
   readonly forced?: Act | null;
   readonly needsAdministrator?: boolean;
   readonly method: 'POST' | 'DELETE';
@@ -116,12 +116,15 @@ export const ACTS = {
       command: `nyxctl start ${resource}`,
     }),
   /** Clears the failures of a resource, or all failures if `resource` is empty. */
-  cleanup: (resource: string, node: string | null = null): Act =>
-    act('cleanup', 'light', resource, {
-      planned: { type: 'cleanup', resource: resource || null, node },
+  cleanup: (resource: string, node: string | null = null, acceptDataLoss = false): Act =>
+    act('cleanup', acceptDataLoss ? 'grave' : 'light', resource, {
+      planned: { type: 'cleanup', resource: resource || null, node, ...(acceptDataLoss && { acceptDataLoss }) },
+      forced: acceptDataLoss ? null : ACTS.cleanup(resource, node, true),
       path: resource === '' ? 'cleanup' : at('resources', resource, 'cleanup'),
-      body: node === null ? undefined : { node },
-      command: ['nyxctl cleanup', resource, node && `--node ${node}`].filter(Boolean).join(' '),
+      body: acceptDataLoss ? { node, acceptDataLoss } : node === null ? undefined : { node },
+      command: ['nyxctl cleanup', resource, node && `--node ${node}`, acceptDataLoss && '--yes']
+        .filter(Boolean)
+        .join(' '),
     }),
   /** Turns maintenance mode on or off for a resource or node, or for the whole cluster if `kind` is null. */
   maintenance: (on: boolean, target: string, kind: 'resources' | 'nodes' | null): Act =>

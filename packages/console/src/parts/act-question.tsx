@@ -38,9 +38,12 @@ interface Checked {
   readonly warning?: string;
 }
 
+/** The refusals that the forced form of an action overrides. */
+const OBJECTIONS = ['NYX_CLUSTER_SERVICE_STOPS', 'NYX_CLUSTER_STALE_REPLICA'];
+
 async function check(act: Act): Promise<Checked> {
   const refusal = await checkCommand(act.planned);
-  if (refusal?.code !== 'NYX_CLUSTER_SERVICE_STOPS' || !act.forced) return { act, refusal };
+  if (!refusal || !OBJECTIONS.includes(refusal.code) || !act.forced) return { act, refusal };
   return { ...(await check(act.forced)), warning: refusal.message };
 }
 
@@ -66,8 +69,9 @@ function Form({
   const [typed, setTyped] = useState('');
   const [reason, setReason] = useState('');
   const [state, setState] = useState<'asked' | 'working' | ApiError>('asked');
-  const isComplete =
-    (act.weight !== 'grave' || typed === act.target) && (act.name !== 'acknowledge' || reason.trim() !== '');
+  // An action for the whole cluster has no target to type.
+  const word = act.target || act.name;
+  const isComplete = (act.weight !== 'grave' || typed === word) && (act.name !== 'acknowledge' || reason.trim() !== '');
   const mayGo = isComplete && refusal === null && state !== 'working';
   // A running or failed power-on is itself a reason to refuse the next one.
   const error = state === 'asked' ? refusal : state instanceof ApiError && state;
@@ -87,7 +91,7 @@ function Form({
       {isChecked ? hasPreview && <Consequences act={act} /> : <WithoutPreview act={act} />}
       {act.weight === 'grave' ? (
         <label>
-          {t.ask.type(act.target)}
+          {t.ask.type(word)}
           <input
             value={typed}
             autocomplete="off"

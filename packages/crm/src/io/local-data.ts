@@ -45,7 +45,8 @@ export async function useLocalData(
   }
   // A demotion here could undo the cluster's own promotion. The probe finds the new role, and the agent sets its score.
   let { seq } = acceptance;
-  for (const resource of command.resources) ({ seq } = await submit({ type: 'cleanup', resource, node: self }));
+  for (const resource of command.resources)
+    ({ seq } = await submit({ type: 'cleanup', resource, node: self, acceptDataLoss: true }));
   return { ...acceptance, seq };
 }
 

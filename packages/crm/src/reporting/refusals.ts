@@ -423,6 +423,14 @@ const REFUSALS = {
     code: 'NYX_CLUSTER_SERVICE_STOPS',
     message: t`${listed(resources)} would stop: the other node cannot continue alone while the state cannot be written on ${listed(nodes)}`,
   }),
+  'stale-replica': ({ resource, node, lastPrimary }: With<'resource' | 'node'> & { lastPrimary: string | null }) => ({
+    code: 'NYX_CLUSTER_STALE_REPLICA',
+    message: t`this cleanup can promote ${resource} on ${node}, whose data may be outdated; the writes that ${node} has missed would then be lost on every node`,
+    remedy:
+      lastPrimary === null
+        ? t`First let the node with the newest data become the primary. Only if that data is lost for good, repeat the command with --yes.`
+        : t`First let ${lastPrimary} become the primary again; \`nyxctl status\` shows how. Only if its data is lost for good, repeat the command with --yes.`,
+  }),
 
   // Fencing and failover tests
   'fencing-unconfirmed': ({ name, confirm }: With<'name' | 'confirm'>) => ({

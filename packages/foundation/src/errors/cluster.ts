@@ -148,6 +148,10 @@ export const CLUSTER_ERRORS = {
     meaning: 'The command would, or might, leave a running service without any node to run on.',
     remedy: 'Bring another node back first, or repeat the command with --yes if the service may stop.',
   },
+  NYX_CLUSTER_STALE_REPLICA: {
+    meaning: 'The cleanup could promote a replica that has missed writes, because its clone has no running primary.',
+    remedy: 'Start the last primary first. Only if its data is lost for good, repeat the command with --yes.',
+  },
   NYX_CLUSTER_ACKNOWLEDGMENT_REFUSED: {
     meaning: 'The problem has ended or cannot be acknowledged, or the reason is missing.',
     remedy: 'List the current problems with: nyxctl ack',

@@ -7,11 +7,9 @@
 
 import {
   type ClusterConfiguration,
-  conditionalSettings,
   namesInState,
   type PlacedPrimitive,
   primitiveOf,
-  SCORE_INFINITY,
   serviceLayout,
   topLevelOf,
 } from '@nyx/config';
@@ -22,7 +20,8 @@ import { hasFailedStop } from '../state/failures.ts';
 import { type Instance, instancesOf } from '../state/instance.ts';
 import { isKeptStopped } from '../state/overrides.ts';
 import { isRetried } from '../state/retries.ts';
-import { isHardError } from './waivers.ts';
+import { holdersOfStaleReplicas } from './stale-replicas.ts';
+import { isBanned, settingsOf } from './waivers.ts';
 
 /** Returns the names of the primitive that run on no online node, or all of them if it lacks its promoted instance. */
 export function missingNames({ state, configuration }: ConfiguredState, placed: PlacedPrimitive): readonly string[] {
@@ -33,12 +32,6 @@ export function missingNames({ state, configuration }: ConfiguredState, placed: 
   if (mustBePromoted && !names.some((name) => has(name, 'promoted'))) return names;
   return names.filter((name) => !has(name, 'started') && !has(name, 'promoted'));
 }
-
-/** The primitive's settings, and those that replace them at certain times. */
-const settingsOf = (configuration: ClusterConfiguration, placed: PlacedPrimitive) => [
-  placed.meta,
-  ...conditionalSettings(configuration, placed).map(({ settings }) => settings),
-];
 
 /** A failed stop leaves its resource blocked, not stopped. Its expiry only repeats the stop. */
 function isSuspendable(configuration: ClusterConfiguration, instance: Instance): boolean {
@@ -51,19 +44,9 @@ function isSuspendable(configuration: ClusterConfiguration, instance: Instance):
 export const isMissingSoftware = (record: OperationRecord): boolean => judgeResult(record) === 'cannot-run';
 
 /** Whether the instance's failures ban it from its node, and its resource does not run steadily on another one. */
-function isStranded(
-  view: ConfiguredState,
-  placed: PlacedPrimitive,
-  { resource, failures, history }: Instance,
-): boolean {
-  const total = failures.reduce((sum, { count }) => sum + count, 0);
-  const isBanned =
-    history.some(isHardError) ||
-    settingsOf(view.configuration, placed).some(
-      ({ migrationThreshold }) => total >= (migrationThreshold ?? SCORE_INFINITY),
-    );
-  return isRetried(view.state, resource) || (isBanned && missingNames(view, placed).includes(resource));
-}
+const isStranded = (view: ConfiguredState, placed: PlacedPrimitive, instance: Instance): boolean =>
+  isRetried(view.state, instance.resource) ||
+  (isBanned(view.configuration, instance) && missingNames(view, placed).includes(instance.resource));
 
 /**
  * Returns the instances whose failures must not expire now. The plan would move a whole service for a critical member,
@@ -83,11 +66,12 @@ function heldInstances(view: ConfiguredState): ReadonlySet<Instance> {
   const services = new Set(
     [...stranded].filter((each) => each.meta.critical && !isKeptStopped(state, each)).flatMap(servicesOf),
   );
-  return new Set(
-    failed.flatMap(({ instance, placed }) =>
+  return new Set([
+    ...failed.flatMap(({ instance, placed }) =>
       stranded.has(placed) || servicesOf(placed).some((id) => services.has(id)) ? instance : [],
     ),
-  );
+    ...holdersOfStaleReplicas(view),
+  ]);
 }
 
 /** Tells from which cluster time a failure of the instance at `atMs` ages, or `null` while its timeout is suspended. */

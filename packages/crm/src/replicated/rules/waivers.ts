@@ -1,6 +1,13 @@
 /** Decides which bans a retry may waive: those that only follow from failures which Nyx recovers from by itself. */
 
-import { allowsRetry, primitiveOf } from '@nyx/config';
+import {
+  allowsRetry,
+  type ClusterConfiguration,
+  conditionalSettings,
+  type PlacedPrimitive,
+  primitiveOf,
+  SCORE_INFINITY,
+} from '@nyx/config';
 import type { OperationRecord } from '@nyx/scheduler';
 import { judgeResult, OCF, ON_FAIL_POLICIES } from '@nyx/scheduler/replay';
 import { type ConfiguredState, isNodeOnline } from '../state/cluster-state.ts';
@@ -13,6 +20,23 @@ export const isHardError = (record: OperationRecord): boolean =>
   ['failed', 'cannot-run'].includes(judgeResult(record)) &&
   (record.status === 'not-installed' ||
     (record.exitCode >= OCF.invalidParameter && record.exitCode <= OCF.notConfigured));
+
+/** The primitive's settings, and those that replace them at certain times. */
+export const settingsOf = (configuration: ClusterConfiguration, placed: PlacedPrimitive) => [
+  placed.meta,
+  ...conditionalSettings(configuration, placed).map(({ settings }) => settings),
+];
+
+/** Whether a hard error or the fail count bans the instance from its node, unless that is waived. */
+export function isBanned(configuration: ClusterConfiguration, { resource, failures, history }: Instance): boolean {
+  if (history.some(isHardError)) return true;
+  const total = failures.reduce((sum, { count }) => sum + count, 0);
+  const placed = total > 0 && primitiveOf(configuration, resource);
+  if (!placed) return false;
+  return settingsOf(configuration, placed).some(
+    ({ migrationThreshold }) => total >= (migrationThreshold ?? SCORE_INFINITY),
+  );
+}
 
 /** Whether the instance has failures that may ban it from its node, and a retry may waive all of them. */
 export function isWaivable({ state, configuration }: ConfiguredState, instance: Instance): boolean {

@@ -136,6 +136,8 @@ export const Instance = Type.Object({
   failures: ReadonlyList(InstanceFailure),
   /** The cluster time at which the default `failure-timeout` last began again. See `rules/failure-expiry.ts`. */
   expiryFromMs: Type.Optional(Type.Union([Num, Type.Literal('suspended')])),
+  /** The end of maintenance mode clears the failures once a probe has found the primary. See `rules/stale-replicas.ts`. */
+  awaitsPrimary: Type.Optional(Type.Literal(true)),
   launchFailure: Nullable(LaunchFailure),
   /** While the instance is busy: what to restore if the operation never reaches its agent. */
   beforeOperation: Nullable(
@@ -314,6 +316,7 @@ export function clearFailures(instance: Instance): void {
   const { history } = forgetFailures({ history: [{ resource, node, operations }], failCounts: [] }, {});
   instance.history = history[0]?.operations ?? [];
   instance.failures = [];
+  delete instance.awaitsPrimary;
 }
 
 /** Records the parameters that the instance runs with from now on. */

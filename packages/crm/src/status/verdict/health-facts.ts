@@ -13,7 +13,7 @@ import {
   topLevelOf,
   withoutNumber,
 } from '@nyx/config';
-import type { Countdown, FailureStatus, Override, StatusView } from '@nyx/contract';
+import type { Countdown, FailureStatus, Override, StatusView, StepAction } from '@nyx/contract';
 import type { DetailedWarning, ProblemDraft } from '@nyx/contract/problems';
 import { inEnglish } from '@nyx/foundation';
 import { routineProbing } from '../../health/routine-work.ts';
@@ -26,6 +26,7 @@ import { may, wouldHaveQuorum } from '../../replicated/rules/authority.ts';
 import { isDurable } from '../../replicated/rules/durability.ts';
 import { powerOnDevice } from '../../replicated/rules/power-on.ts';
 import { canResetItself } from '../../replicated/rules/self-reset.ts';
+import { releasedByCleanup, type StaleReplica, staleReplicas } from '../../replicated/rules/stale-replicas.ts';
 import { bansIn } from '../../replicated/state/agent-attributes.ts';
 import { type ConfiguredState, findNode } from '../../replicated/state/cluster-state.ts';
 import { listFailures } from '../../replicated/state/failures.ts';
@@ -97,6 +98,9 @@ export interface HealthFacts {
   readonly attemptFor: (resource: string) => ReturnType<typeof attemptFor>;
   /** Takes a primitive or an instance. */
   readonly allowsRetry: (resource: string) => boolean;
+  readonly staleReplicas: readonly StaleReplica[];
+  /** Returns a stale replica that this cleanup could promote. */
+  readonly releasedBy: (cleanup: Pick<StepAction, 'resource' | 'node'>) => StaleReplica | undefined;
   /** Returns the advice for a resource that waits for the DRBD data of an absent node. */
   readonly recoveryAdviceFor: (resource: string) => string | null;
   /** Returns the advice to wait if Nyx is starting a replica of one of these volumes. */
@@ -169,6 +173,7 @@ export function collectHealthFacts(input: StatusInput, status: HealthFacts['stat
   const english = warnings.length === 0 ? [] : inEnglish(() => warningsOf(input, status.resources));
   const failures = isCurrent ? listFailures(state) : [];
   const byResource = Map.groupBy(failures, ({ resource }) => withoutNumber(resource));
+  const stale = view ? staleReplicas(view) : [];
   return {
     status,
     isCurrent,
@@ -209,6 +214,8 @@ export function collectHealthFacts(input: StatusInput, status: HealthFacts['stat
       const own = configuration && primitiveOf(configuration, resource);
       return !own || allowsRetry(configuration, own);
     },
+    staleReplicas: stale,
+    releasedBy: (cleanup) => (view ? releasedByCleanup(view.configuration, stale, cleanup) : undefined),
     recoveryAdviceFor: recoveryAdviceIn(input),
     replicaStartOf: (resources) => replicaStartAdvice(input, resources),
     absenceOf: (node) => seqAt(state, `node ${node}`),

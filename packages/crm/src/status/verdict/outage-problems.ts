@@ -159,7 +159,7 @@ function repairStep(facts: HealthFacts, top: string, resource: string): NextStep
     : [
         t`Retries are off for ${resource}. Check its data first: the start of an outdated or damaged copy can lose data.`,
       ];
-  const caution = t`Before you work on the data, run \`nyxctl maintenance on\`. Afterward, \`nyxctl maintenance off\` also clears all failures.`;
+  const caution = t`Before you work on the data, run \`nyxctl maintenance on\`, and afterward \`nyxctl maintenance off\`.`;
   const { text, action } = cleanupStep(facts, resource);
   return { text: joinSentences([...outlook, ...setting, caution, text]), action };
 }

@@ -5,11 +5,13 @@ import { nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
 import { joinSentences, listed, memoized, type NyxErrorCode, t, withPeriod } from '@nyx/foundation';
 import type { HealthFacts } from './health-facts.ts';
 import { resumptionCaution } from './resource-problems.ts';
+import { withPrimaryFirst } from './stale-replica-steps.ts';
 
 /** Showing details solves nothing, so such a step also names a problem of these kinds, which has a real step. */
 const LIMITS_PLACEMENT: readonly ProblemDraft['kind'][] = ['node', 'standby', 'maintenance', 'resource'];
 
-export const withStepConditions = (facts: HealthFacts, problems: readonly ProblemDraft[]): readonly ProblemDraft[] => {
+export const withStepConditions = (facts: HealthFacts, drafts: readonly ProblemDraft[]): readonly ProblemDraft[] => {
+  const problems = drafts.map((draft) => withPrimaryFirst(facts, draft));
   const blockerOf = blockersIn(facts, problems);
   const caution = returnCaution(facts);
   const suspect =

@@ -21,7 +21,7 @@ export class FailureCleaner {
     if (listFailures(host.manager.core.state).length === 0) return null;
     if (queue.nowMs >= this.#repeatMs) {
       this.#repeatMs = queue.nowMs + REPEAT_MS;
-      this.#cluster.ask(host, { type: 'cleanup', resource: null, node: null });
+      this.#cluster.ask(host, { type: 'cleanup', resource: null, node: null, acceptDataLoss: true });
     }
     return 'failures have not been cleaned up';
   }

@@ -11,6 +11,7 @@ import { isLeaving, isOnline } from '../../machines/node-machine.ts';
 import { activityOf, primitivesActiveOn } from '../../model/activity.ts';
 import { recordCredentialUse, replySeq, writeTrigger } from '../../reporting/record.ts';
 import { commitRefusal, may, wouldHaveQuorum } from '../../rules/authority.ts';
+import { releasedByCleanup, staleReplicas } from '../../rules/stale-replicas.ts';
 import { withoutBan } from '../../state/agent-attributes.ts';
 import {
   type ClusterState,
@@ -125,12 +126,14 @@ export function decideMove(
 
 export function decideCleanup(
   { state, configuration }: CommandContext,
-  { resource, node, skipsFenceDevices }: CommandOf<'cleanup'>,
+  { resource, node, skipsFenceDevices, acceptDataLoss }: CommandOf<'cleanup'>,
 ): RequestOutcome {
   const primitives = resource === null ? placedPrimitives(configuration) : primitivesNamed(configuration, resource);
   if (resource !== null && primitives.length === 0) return unknownResource(configuration, resource);
   const known = configuration.nodes.map((entry) => entry.name as string);
   if (node !== null && !known.includes(node)) return unknownNode(node, known);
+  const stale = releasedByCleanup(configuration, staleReplicas({ state, configuration }), { resource, node });
+  if (stale && !acceptDataLoss) return refusalFor('stale-replica', stale);
   return {
     summary: { code: 'failures-cleared', parameters: { resource, node } },
     ...(resource === null ? {} : { resource }),

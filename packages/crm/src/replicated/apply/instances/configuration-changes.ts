@@ -10,6 +10,7 @@ import {
   withoutNumber,
 } from '@nyx/config';
 import { recordAdditions } from '../../reporting/record.ts';
+import { cleanUpInPassing, holdersOfStaleReplicas } from '../../rules/stale-replicas.ts';
 import { type ClusterState, type CommittedState, isNodeOnline, withCommitted } from '../../state/cluster-state.ts';
 import { cleanUpInstances } from '../../state/failures.ts';
 import { instancesOf } from '../../state/instance.ts';
@@ -89,7 +90,7 @@ function retryCorrected(state: ClusterState, before: ClusterConfiguration, after
       .map(({ resource }) => resource),
   );
   const corrected = [...failed].filter((resource) => definitionOf(before, resource) !== definitionOf(after, resource));
-  cleanUpInstances(state, instancesOf(state, corrected));
+  cleanUpInPassing(state, instancesOf(state, corrected), holdersOfStaleReplicas({ state, configuration: after }));
 }
 
 /** Cleans up each resource whose maintenance mode has ended: an operator may have changed it while it was not monitored. */
@@ -105,5 +106,7 @@ function probeAfterMaintenance(
       ({ node }) => maintenanceOf(before, placed, node) && !maintenanceOf(now, placed, node),
     ),
   );
-  cleanUpInstances(state, released);
+  const holders = holdersOfStaleReplicas({ state: withCommitted(state, { overrides: before }), configuration });
+  cleanUpInPassing(state, released, holders);
+  for (const instance of released) if (holders.has(instance)) instance.awaitsPrimary = true;
 }

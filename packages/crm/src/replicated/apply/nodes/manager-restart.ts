@@ -8,6 +8,7 @@
 import type { DispatchedOperation } from '../../messages/messages.ts';
 import { recordBookmark, recordStartFromDisk, writeTrigger } from '../../reporting/record.ts';
 import { outlastsBoot } from '../../rules/failure-expiry.ts';
+import { holdersOfStaleReplicas } from '../../rules/stale-replicas.ts';
 import { withoutTransientOf } from '../../state/agent-attributes.ts';
 import {
   type ClusterState,
@@ -18,7 +19,7 @@ import {
   unsettle,
 } from '../../state/cluster-state.ts';
 import { endFencing } from '../../state/fencing-operation.ts';
-import { clearFailures, type Instance, instancesOn } from '../../state/instance.ts';
+import { clearFailures, instancesOn } from '../../state/instance.ts';
 import { beginProbation } from '../../state/probation.ts';
 import { doubtStandings } from '../../state/volume-standing.ts';
 import type { ApplyContext } from '../context.ts';
@@ -32,12 +33,16 @@ import { sendAccessEvent } from './unfencing.ts';
 type Cluster = Pick<ApplyContext, 'state' | 'configuration'>;
 
 /** A boot ends a failed stop and every `on-fail` policy, and usually the bans too. */
-function endFailures({ state, configuration }: Cluster, instance: Instance): void {
-  const kept = configuration && outlastsBoot({ state, configuration }, instance) ? instance.failures : [];
-  clearFailures(instance);
-  instance.failures = kept
-    .filter(({ latest }) => latest.operation !== 'stop')
-    .map(({ count, latest }) => ({ count, latest, predatesProbe: false }));
+function endFailures({ state, configuration }: Cluster, node: string): void {
+  const view = configuration && { state, configuration };
+  const holders = view && holdersOfStaleReplicas(view);
+  for (const instance of instancesOn(state, node)) {
+    const kept = view && (holders?.has(instance) || outlastsBoot(view, instance)) ? instance.failures : [];
+    clearFailures(instance);
+    instance.failures = kept
+      .filter(({ latest }) => latest.operation !== 'stop')
+      .map(({ count, latest }) => ({ count, latest, predatesProbe: false }));
+  }
 }
 
 /** Marks a node as present but not caught up. Its resources count as possibly running until they are probed. */
@@ -47,7 +52,7 @@ export function applyArrival(cluster: Cluster, arrival: Presence, boot: string |
   if (node.incarnation !== arrival.incarnation) {
     // Resources outlive a restart of `nyxd`. Their placement depends on failures and attributes, so these do too.
     if (node.boot !== boot || hasEndedResources(state, node)) {
-      for (const instance of instancesOn(state, node.name)) endFailures(cluster, instance);
+      endFailures(cluster, node.name);
       state.agentAttributes = withoutTransientOf(state.agentAttributes, node.name);
     }
     node.backByMs = 0;

@@ -6,11 +6,12 @@ import { renderPhrase } from '../../../reporting/phrases.ts';
 import type { ReplicatedCopy } from '../../messages/agent-messages.ts';
 import type { MessageOf, Observed } from '../../messages/messages.ts';
 import { recordLinks, writeEntry, writeTrigger } from '../../reporting/record.ts';
+import { cleanUpInPassing, holdersOfStaleReplicas } from '../../rules/stale-replicas.ts';
 import { findNode, type NodeRecord, unsettle } from '../../state/cluster-state.ts';
-import { cleanUpInstances, failedStopsOn } from '../../state/failures.ts';
+import { failedStopsOn } from '../../state/failures.ts';
 import { isUnderFencingOrder } from '../../state/fencing-operation.ts';
 import { unfitReason } from '../../state/fitness.ts';
-import { clearFailures, instancesOn } from '../../state/instance.ts';
+import { clearFailures, findInstance, instancesOn } from '../../state/instance.ts';
 import { instanceHistory } from '../../state/instance-queries.ts';
 import { retireKeys } from '../../state/retired-keys.ts';
 import { hasLostDisk, noteStandings } from '../../state/volume-standing.ts';
@@ -73,10 +74,8 @@ function repeatFailedStops({ state, configuration, writer, sender: node }: Apply
     );
   });
   if (resources.length === 0) return;
-  cleanUpInstances(
-    state,
-    resources.map((resource) => ({ resource, node })),
-  );
+  const instances = resources.flatMap((resource) => findInstance(state, resource, node) ?? []);
+  cleanUpInPassing(state, instances, holdersOfStaleReplicas({ state, configuration }));
   unsettle(state);
   writeTrigger(state, writer, { code: 'failed-stops-cleared', parameters: { node, resources }, node });
 }
@@ -85,7 +84,11 @@ function repeatFailedStops({ state, configuration, writer, sender: node }: Apply
 const FAILED_BEFORE_MS = 5000;
 
 /** Records a network failure or recovery. A recovery clears the node's resource failures from during the outage. */
-function noteNetworkState({ state, writer }: ApplyContext, node: NodeRecord, failure: string | null): void {
+function noteNetworkState(
+  { state, writer, configuration }: ApplyContext,
+  node: NodeRecord,
+  failure: string | null,
+): void {
   const sinceMs = node.networkFailure?.sinceMs ?? state.clusterMs;
   const wasBroken = node.networkFailure !== null;
   node.networkFailure = failure === null ? null : { reason: failure, sinceMs };
@@ -93,8 +96,11 @@ function noteNetworkState({ state, writer }: ApplyContext, node: NodeRecord, fai
   unsettle(state);
   const log = (event: ClusterEvent): void => writeTrigger(state, writer, { ...event, node: node.name });
   if (failure !== null) return log({ code: 'network-failed', parameters: { node: node.name, reason: failure } });
-  const failed = instancesOn(state, node.name).filter(({ failures }) =>
-    failures.some(({ latest }) => (latest.lastChangeMs ?? 0) >= sinceMs - FAILED_BEFORE_MS),
+  const holders = configuration && holdersOfStaleReplicas({ state, configuration });
+  const failed = instancesOn(state, node.name).filter(
+    (each) =>
+      !holders?.has(each) &&
+      each.failures.some(({ latest }) => (latest.lastChangeMs ?? 0) >= sinceMs - FAILED_BEFORE_MS),
   );
   for (const instance of failed) clearFailures(instance);
   const resources = failed.map(({ resource }) => resource);

@@ -1,0 +1,162 @@
+/** Tests that only an operator's confirmation promotes a replica that failures have left stale. */
+
+import type { ClusterCommand } from '@nyx/crm/core';
+import { describe, expect, it } from 'vitest';
+import { document } from './documents.ts';
+import { Scene } from './scene.ts';
+
+const STALE = 'NYX_CLUSTER_STALE_REPLICA';
+const DUMMY = 'agent: ocf:heartbeat:Dummy';
+
+const database = (extra = '', nodeCount = 2): string =>
+  document('', nodeCount).replace(
+    /^resources:[\s\S]*/m,
+    `resources:
+  cache: { clone: { interleave: true }, primitive: { ${DUMMY} } }
+  data: { promotable: { interleave: true }, primitive: { agent: ocf:heartbeat:redis } }
+  web: { ${DUMMY} }
+constraints: [{ colocate: data, with: cache }, { order: [cache, data] }, { colocate: web, with: promoted data },
+  { locate: promoted data, prefer: node-1, score: 200 }, { locate: promoted data, prefer: node-2, score: 100 }]
+${extra}`,
+  );
+
+const cleanup = (resource: string | null, node: string | null = null) => ({ type: 'cleanup', resource, node }) as const;
+const maintenance = (begins: boolean): ClusterCommand => ({ type: 'maintenance', begins, nodes: [], resources: [] });
+
+/** node-1 is the primary. A start has failed on node-2, and its cause has been repaired. */
+function withStaleReplica({ failed = 'data', text = database(), nodeCount = 2 } = {}) {
+  const fault: { pattern: RegExp | null } = { pattern: new RegExp(`start ${failed} node-2`) };
+  const scene = Scene.started({
+    document: text,
+    nodeCount,
+    agent: ({ kind, resource }, node) =>
+      fault.pattern?.test(`${kind} ${resource} ${node}`) ? { exitCode: 1, takesEffect: false } : null,
+  });
+  scene.cluster.looksPerStatus = 40;
+  fault.pattern = null;
+  const primary = () => scene.cluster.hosts.find(({ agents }) => agents?.promoted.has('data'))?.name ?? null;
+  expect(primary()).toBe('node-1');
+  const run = (command: ClusterCommand): void => {
+    expect(scene.ask('node-2', command).refusal).toBeUndefined();
+    scene.settle();
+  };
+  const steps = () =>
+    scene
+      .core('node-2')
+      .status()
+      .verdict.problems.flatMap(({ nextStep }) => nextStep ?? []);
+  const expectNoPromotion = (): void => {
+    scene.runFor(20_000);
+    expect(scene.log).not.toContain('promote data node-2');
+  };
+  return { scene, fault, primary, run, steps, expectNoPromotion };
+}
+
+describe.each(['data', 'cache'])('after a failed start of %s and the loss of the primary', (failed) => {
+  it('the status asks for the primary first, and its return ends the outage', () => {
+    const { scene, steps, run, primary } = withStaleReplica({ failed });
+    scene.lose('node-1');
+    expect(steps()[0]?.text).toMatch(/First start node-1.*will be lost/);
+    expect(steps().map(({ action }) => action?.type)).not.toContain('cleanup');
+    scene.boot('node-1');
+    scene.runUntil(() => primary() !== null);
+    scene.settle();
+    expect(primary()).toBe('node-1');
+    expect(steps().map(({ action }) => action?.type)).toContain('cleanup');
+    run(cleanup(failed));
+    expect(scene.host('node-2').agents?.active).toContain('data');
+  });
+
+  it('a cleanup that would release the replica needs a confirmation, and then promotes it', () => {
+    const { scene, run, primary } = withStaleReplica({ failed });
+    scene.lose('node-1');
+    for (const command of [cleanup(failed), cleanup(failed, 'node-2'), cleanup(null), cleanup(null, 'node-2')])
+      expect(scene.ask('node-2', command).refusal?.code).toBe(STALE);
+    for (const command of [cleanup('web'), cleanup(null, 'node-1')]) run(command);
+    expect(primary()).toBeNull();
+    run({ ...cleanup(failed), acceptDataLoss: true });
+    expect(primary()).toBe('node-2');
+  });
+
+  it('the end of maintenance mode keeps the ban', () => {
+    const { scene, run, expectNoPromotion } = withStaleReplica({ failed });
+    scene.lose('node-1');
+    run(maintenance(true));
+    run(maintenance(false));
+    expectNoPromotion();
+  });
+});
+
+describe('the ban of a stale replica', () => {
+  it('outlasts a change of its definition', () => {
+    const { scene, run, expectNoPromotion } = withStaleReplica();
+    scene.lose('node-1');
+    run({
+      type: 'configure',
+      origin: 'test',
+      document: database().replace(':redis', ':redis, parameters: { port: 1 }'),
+    });
+    expectNoPromotion();
+  });
+
+  it('outlasts a boot of its host', () => {
+    const { scene, expectNoPromotion } = withStaleReplica({ text: database('', 5), nodeCount: 5 });
+    scene.lose('node-1');
+    scene.lose('node-2');
+    scene.boot('node-2');
+    expectNoPromotion();
+    expect(scene.host('node-2').hasTakenPart).toBe(true);
+  });
+
+  it('outlasts the recovery of its network', () => {
+    const { scene, expectNoPromotion } = withStaleReplica();
+    scene.impair('node-2', 'no carrier');
+    scene.lose('node-1');
+    scene.impair('node-2', null);
+    expectNoPromotion();
+  });
+
+  it('outlasts a maintenance in which the primary has stopped for good', () => {
+    const { scene, fault, run, expectNoPromotion } = withStaleReplica();
+    run(maintenance(true));
+    scene.crash('data');
+    fault.pattern = /start data node-1/;
+    run(maintenance(false));
+    expectNoPromotion();
+  });
+
+  it('ends with a maintenance after which a probe finds the primary', () => {
+    const { scene, run } = withStaleReplica();
+    run(maintenance(true));
+    run(maintenance(false));
+    expect(scene.host('node-2').agents?.active).toContain('data');
+    expect(scene.core('node-1').status().failures).toEqual([]);
+  });
+
+  it('ends with a failure-timeout that is set', () => {
+    const { scene, primary } = withStaleReplica({ text: database('defaults: { failure-timeout: 40s }\n') });
+    scene.lose('node-1');
+    scene.runUntil(() => primary() === 'node-2');
+  });
+});
+
+describe('the next step for a last primary that is online', () => {
+  it('cleans up only that node if it has failed too', () => {
+    const { scene, fault, steps, run, primary } = withStaleReplica();
+    fault.pattern = /start data node-1/;
+    scene.crash('data');
+    scene.runFor(15_000);
+    fault.pattern = null;
+    expect(steps()[0]?.action).toEqual(cleanup('data', 'node-1'));
+    expect(scene.ask('node-2', cleanup('data')).refusal?.code).toBe(STALE);
+    run(cleanup('data', 'node-1'));
+    expect(primary()).toBe('node-1');
+  });
+
+  it('ends its standby', () => {
+    const { run, steps } = withStaleReplica();
+    run({ type: 'standby', nodes: ['node-1'], stopServices: true });
+    expect(steps()[0]?.action).toMatchObject({ type: 'unstandby', node: 'node-1' });
+    expect(steps().map(({ action }) => action?.type)).not.toContain('cleanup');
+  });
+});
