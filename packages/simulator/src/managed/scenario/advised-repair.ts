@@ -57,7 +57,7 @@ export class AdvisedRepair {
     const cluster = this.#cluster;
     const random = this.#random;
     const { scenario, operators, availability } = this.#parts;
-    const { fencing, witness, hasClientProbe } = scenario.terms;
+    const { fencing, witness, hasClientProbe, isDatabase } = scenario.terms;
     const forgotten: Strike = (host) => {
       if (random.chance(0.7))
         return operators.act(random.pick(['standby', 'stop', 'maintenance', 'maintenance']), random);
@@ -68,7 +68,8 @@ export class AdvisedRepair {
     const clients = hasClientProbe ? this.#clients : null;
     const strikes = this.#faults.strikes({ devices: fencing === 'devices', witness: Boolean(witness), clients });
     const drawn = Array.from({ length: random.between(1, 3) }, () => random.pick(strikes));
-    for (const strike of random.chance(0.4) ? [forgotten, ...drawn] : drawn) {
+    const planned = random.chance(0.4) ? [forgotten, ...drawn] : drawn;
+    for (const strike of isDatabase ? [...this.#faults.staleReplica(), ...planned.slice(0, -1)] : planned) {
       this.#runFor(random.pick([500, 3000, 8000]));
       cluster.say(`FAULT: ${strike(random.pick(cluster.hosts), random)}`);
       availability.restartClock();

@@ -89,6 +89,27 @@ export class LastingFaults {
     return all.flatMap((strike) => strike || []);
   }
 
+  /** Returns the faults after which a database has a stale replica, and no primary. */
+  staleReplica(): readonly Strike[] {
+    const cluster = this.#cluster;
+    const primary = cluster.hosts.find(({ agents }) => agents?.promoted.has(DATA));
+    const replicas = cluster.hosts.filter((each) => each !== primary);
+    const breakOn = (hosts: readonly ManagedHost[]): string => {
+      const nodes = hosts.map(({ name }) => name);
+      this.#breakOperation(nodes, DATA, 'start');
+      for (const { agents } of hosts) agents?.crashResource(DATA);
+      return `${DATA} crashes, and its start fails on ${nodes.join(' and ')}`;
+    };
+    const losePrimary: Strike = (host, random) => {
+      // A monitor finds the crash.
+      for (const endMs = cluster.queue.nowMs + 12_000; cluster.queue.runNext(endMs); );
+      // The cause is gone, so only the ban keeps the replica stopped.
+      for (const { name } of replicas) this.repair('agent', [name], [DATA]);
+      return random.chance(0.25) ? breakOn([primary ?? host]) : this.#takeDown(primary ?? host, random);
+    };
+    return [() => breakOn(replicas), losePrimary];
+  }
+
   #takeDown(host: ManagedHost, random: SeededRandom): string {
     const cluster = this.#cluster;
     switch (random.below(5)) {
@@ -152,16 +173,21 @@ export class LastingFaults {
   /** The resource also crashes, so that its broken operation is needed. */
   #breakAgent(host: ManagedHost, random: SeededRandom): string {
     const { hosts } = this.#cluster;
-    const { brokenAgents, volume } = this.#behavior;
+    const { volume } = this.#behavior;
     const resource = random.pick([...SERVICE_MEMBERS, ...(volume ? [DATA] : [])]);
     const operation = resource === DATA ? 'start' : random.pick(['start', 'start', 'stop']);
     const nodes = (random.chance(0.5) ? hosts : [host]).map(({ name }) => name);
+    this.#breakOperation(nodes, resource, operation);
+    for (const each of hosts) if (!volume?.isHeldOpen(each, resource)) each.agents?.crashResource(resource);
+    return `${resource} crashes, and its ${operation} fails on ${nodes.join(' and ')}`;
+  }
+
+  #breakOperation(nodes: readonly string[], resource: string, operation: string): void {
+    const { brokenAgents } = this.#behavior;
     for (const node of nodes) {
       const broken = { node, resource, operation };
       brokenAgents.add(broken);
       this.open.add({ part: 'agent', nodes: [node], resource, isLatent: true, end: () => brokenAgents.delete(broken) });
     }
-    for (const each of hosts) if (!volume?.isHeldOpen(each, resource)) each.agents?.crashResource(resource);
-    return `${resource} crashes, and its ${operation} fails on ${nodes.join(' and ')}`;
   }
 }

@@ -439,13 +439,15 @@ const withAdvice: Narrowed = (drawn, random) => {
   const hasWitness = kind === 'witness';
   const nodes = !hasWitness && random.chance(0.25) ? [1, 2, 3] : [1, 2];
   const hasVolume = kind !== 'unfenced' && random.chance(0.6);
+  const isDatabase = kind !== 'unfenced' && !hasVolume && random.stream('database').chance(0.5);
   return {
     ...withFaults()(drawn),
     nodeCount: nodes.length,
     terms: {
       ...drawn.terms,
       nodes,
-      resources: [...SERVICE_MEMBERS, ...(hasVolume ? [DATA] : [])],
+      resources: [...SERVICE_MEMBERS, ...(hasVolume || isDatabase ? [DATA] : [])],
+      ...(isDatabase && { isDatabase }),
       stickiness: random.pick([0, 100, 100, 100]),
       failureTimeout: 'never',
       fencing: hasWitness ? random.pick(['devices', 'none'] as const) : kind,

@@ -11,6 +11,7 @@ import type { ManagedChecker } from '../checkers/checker.ts';
 import { ProceduresNeverFence } from '../checkers/procedures-never-fence.ts';
 import { ReplacedHostsStayPassive } from '../checkers/replaced-hosts.ts';
 import { RecipientsGetTheirEvents } from '../checkers/selected-alerts.ts';
+import { StaleReplicasAreNotPromoted } from '../checkers/stale-replicas.ts';
 import { SCENARIO_VERDICT_CHECKS, verdictCheckers } from '../checkers/true-verdict.ts';
 import { keepDamagingReporting } from '../world/corruption.ts';
 import { drawDifferingSettings, shareStateDisks } from '../world/differing-settings.ts';
@@ -94,11 +95,12 @@ const appliesTo = (scenario: ManagedScenario, checker: ManagedChecker): boolean 
 /** Returns the checkers that apply only to some scenarios. */
 const checkersOf = (
   cluster: ManagedCluster,
-  { terms: { onFail, alertEvents, witness }, hasProcedures, hasAcknowledgments }: ManagedScenario,
+  { terms: { onFail, alertEvents, witness, isDatabase }, hasProcedures, hasAcknowledgments }: ManagedScenario,
   { volume }: RandomBehavior,
 ): readonly ManagedChecker[] => [
   ...(witness === undefined ? [] : witnessCheckers(cluster)),
   ...(volume ? [volume] : []),
+  ...(isDatabase ? [new StaleReplicasAreNotPromoted(cluster)] : []),
   ...(hasProcedures ? [new ProceduresNeverFence(cluster)] : []),
   ...(hasAcknowledgments ? verdictCheckers(cluster, SCENARIO_VERDICT_CHECKS) : []),
   ...(alertEvents ? [new RecipientsGetTheirEvents(cluster, alertEvents)] : []),

@@ -58,6 +58,8 @@ export interface DocumentTerms {
   readonly resources: readonly string[];
   /** Makes {@link DATA} a DRBD volume on the first two nodes. Otherwise it has no data, and any node can be promoted. */
   readonly volume?: VolumeTerms;
+  /** Makes {@link DATA} a database, whose replicas are not retried because they may be stale. */
+  readonly isDatabase?: boolean;
   /** Generated resources and constraints, in addition to `resources`. */
   readonly shape?: Shape;
   readonly stickiness: number;
@@ -211,8 +213,9 @@ function resourceLine(terms: DocumentTerms, resource: string): string {
   const single = SERVICE_MEMBERS.includes(resource) ? '' : more(terms, 'singles');
   if (resource !== DATA)
     return `${resource}: { ${primitive}${local}${meta}${live}${more(terms, 'primitives')}${single} }`;
+  const retry = terms.isDatabase ? ', retry: false' : '';
   const instances = terms.volume ? ', instances: 2' : '';
-  return `${resource}: { promotable: { notify: true${instances}${more(terms, 'promotable')} }, primitive: { ${primitive} }${meta} }`;
+  return `${resource}: { promotable: { notify: true${instances}${more(terms, 'promotable')} }, primitive: { ${primitive} }${meta}${retry} }`;
 }
 
 /** Constraints that place the disk and make the service follow it. The agent of a volume sets the promotion scores itself. */
