@@ -1,4 +1,4 @@
-/** Runs both configurations of the Apache recipe as printed, on hosts with systemd and with Debian's log rotation. */
+/** Runs the configurations of the Apache recipe as printed, on hosts with systemd and with Debian's log rotation. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { useHosts } from './bed.ts';
 import { canRunSoftware } from './permission.ts';
@@ -65,6 +65,25 @@ describe.skipIf(!canRunSoftware || skipReasonForSystemd() !== null)('the recipe 
     await expect.poll(() => site().page()).toBe(idle.name);
     await active.must('ip route del blackhole 192.168.2.10');
     await untilAttribute(active, 'pingd', 1);
+    expect((await untilServing())[0].name).toBe(idle.name);
+  });
+
+  it('with the preference, the address follows the ping replies, and keeps running without any', async () => {
+    const [preference = 'missing'] = page.text.match(/\{ locate: web-ip, prefer: .*?\}/) ?? [];
+    await addResources(site().first, base, WITH_PING.replace(/\{ locate: .*\}/, preference));
+    const [active, idle] = await untilServing();
+    for (const host of [active, idle]) {
+      await host.must('ip route add blackhole 192.168.2.10');
+      await untilAttribute(host, 'pingd', 0);
+      // The client has the address that is pinged, so only the status can tell.
+      await untilStatus(cluster, host, `the address on ${idle.name}`, ({ settled, resources }) =>
+        resources.some(({ id, node, state }) => settled && id === 'web-ip' && state === 'started' && node === idle.name),
+      );
+    }
+    for (const host of [idle, active]) {
+      await host.must('ip route del blackhole 192.168.2.10');
+      await untilAttribute(host, 'pingd', 1);
+    }
     expect((await untilServing())[0].name).toBe(idle.name);
   });
 
