@@ -89,6 +89,7 @@ export const resourceRisks = (
   configuration: ClusterConfiguration,
   isBeside: boolean,
 ): readonly Risk[] => [
+  ...unmonitoredResources(configuration, isBeside),
   ...leftoverMoves(model, isBeside),
   ...unmonitoredPromotions(configuration),
   ...RECIPE_WARNINGS.flatMap((warning) => recipeRisks(configuration, warning)),
@@ -104,9 +105,21 @@ function leftoverMoves({ constraints }: ClusterModel, isBeside: boolean): readon
   return [{ kind: 'leftover-move', message, remedy }];
 }
 
+function unmonitoredResources(configuration: ClusterConfiguration, isBeside: boolean): readonly Risk[] {
+  const ids = placedPrimitives(configuration).flatMap(({ primitive: { id, operations } }) =>
+    operations.monitors?.length === 0 ? id : [],
+  );
+  if (ids.length === 0) return [];
+  const message = `No monitor would notice a failure of ${listedInFull(ids)}.`;
+  const remedy = isBeside
+    ? 'Add a monitor in Pacemaker before the handover: pcs resource op add RESOURCE monitor interval=10s'
+    : "Remove `monitor: []` from nyx.yaml to use the agent's recommended monitors.";
+  return [{ kind: 'unmonitored', message, remedy }];
+}
+
 function unmonitoredPromotions(configuration: ClusterConfiguration): readonly Risk[] {
   const ids = placedPrimitives(configuration).flatMap(({ primitive: { id, operations }, clone }) =>
-    clone?.promotion && !operations.monitors?.some(({ role }) => role === 'Promoted') ? id : [],
+    clone?.promotion && operations.monitors?.length !== 0 && !operations.monitors?.some(({ role }) => role === 'Promoted') ? id : [],
   );
   if (ids.length === 0) return [];
   const message = `The promoted role of ${listedInFull(ids)} has no monitor to notice a failure.`;

@@ -18,6 +18,7 @@ export interface Risk {
     | 'drbd-policy'
     | 'drbd-unsupported'
     | 'leftover-move'
+    | 'unmonitored'
     | 'unmonitored-promotion'
     | 'recipe';
   readonly message: string;

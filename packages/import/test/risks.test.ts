@@ -100,6 +100,15 @@ it('a constraint that a move left behind is named, and `why` suggests its remova
   });
 });
 
+it.each([
+  ['', true],
+  ['<operations><op id="m" name="monitor" interval="9s" enabled="false"/></operations>', true],
+  ['<operations><op id="m" name="monitor" interval="9s"/></operations>', false],
+])('a resource with the operations "%s" is named as unmonitored: %s', (operations, isNamed) => {
+  const { risks } = imported({ resources: primitive('app', 'ocf:heartbeat:Dummy', {}, operations) });
+  expect(risks.some(({ kind, message }) => kind === 'unmonitored' && message.includes('app'))).toBe(isNamed);
+});
+
 it('a monitor without a role leaves the promoted role unmonitored', () => {
   expect(imported({ resources: DRBD.replace('role="Master"', '') }).risks.at(-1)?.kind).toBe('unmonitored-promotion');
 });
