@@ -181,6 +181,24 @@ constraints: [{ colocate: address, with: disk }, { colocate: web, with: address 
     const kinds = reportingOf(scene.core('node-1').state).journal.map(({ kind }) => kind);
     expect(kinds.filter((kind) => kind.startsWith('service-'))).toEqual(['service-down', 'service-back']);
   });
+
+  it('is not reported as recovered while its last member keeps crashing, although it answers its probe', () => {
+    const text = document('', 2, { hasClientProbe: true }).replace(/ {6}web: .*\n/, `$&      app: { ${DUMMY} }\n`);
+    // The checkers of the verdict know no site that works without a critical member.
+    const { scene } = failing(null, { document: text, isUnjudged: true });
+    const clients = new SimulatedClients(scene.cluster);
+    const kinds = () => reportingOf(scene.core('node-1').state).journal.map(({ kind }) => kind);
+    const keepCrashing = (forMs: number): void => {
+      for (const endMs = scene.nowMs + forMs; scene.nowMs < endMs; scene.runFor(3000)) scene.crash('app');
+    };
+    clients.isRefused = true;
+    keepCrashing(25_000);
+    clients.isRefused = false;
+    keepCrashing(110_000);
+    expect(kinds()).not.toContain('service-back');
+    scene.runFor(100_000);
+    expect(kinds()).toContain('service-back');
+  });
 });
 
 describe('a retry', () => {

@@ -42,6 +42,8 @@ const PAUSE_PER_RESOURCE_MS = 10;
 const PAUSES_PER_VERDICT = 5;
 /** How long a service that may fail again must have answered its client probe before it is reported as recovered. */
 const ANSWERED_MS = 30_000;
+/** How long a resource that has crashed repeatedly must run before its service is reported as recovered. */
+const AFTER_CRASHES_MS = 30_000;
 
 export interface IncidentView extends ServiceView, MeasuringView {
   readonly epoch: string;
@@ -130,6 +132,7 @@ export class IncidentReconciler {
       membershipAgeMs: nowMs - this.#firstReviewMs,
       isBusy: !state.settled,
       steadyMsOf: (subject) => steadyMsOf(view, subject),
+      crashingUntilMs: (subject) => crashingUntilMs(view, subject, assessments.get(subject)?.fault !== undefined),
       isSupporting: (subject) => isSupporting(view.configuration, subject),
       periodOf: (incident) => measured(view, incident).period,
       isFinalReview: areAllMembersLeaving(state) && !hasStopsLeft(state, plan),
@@ -220,6 +223,19 @@ export class IncidentReconciler {
 function steadyMsOf(view: IncidentView, top: string): number {
   if (!isUnproven(view, top)) return STEADY_MS;
   return probeResultOf(view.state, top) === 'answered' ? ANSWERED_MS : Infinity;
+}
+
+/** A site can answer its client probe while a critical member keeps crashing. `lacksMember`: it is doing so now. */
+function crashingUntilMs(view: IncidentView, top: string, lacksMember: boolean): number {
+  const { state, configuration } = view;
+  const crashes = (serviceLayout(configuration).members.get(top) ?? [])
+    .flatMap((placed) => (placed.meta.critical ? instancesOf(state, namesInState(configuration, placed)) : []))
+    .flatMap(({ failures }) => failures.filter(({ count, latest }) => count > 0 && latest.intervalMs > 0));
+  if (crashes.length === 0) return -Infinity;
+  if (lacksMember || isUnproven(view, top)) return Infinity;
+  const isRepeated = crashes.reduce((sum, { count }) => sum + count, 0) > 1;
+  const latestMs = Math.max(...crashes.map(({ latest }) => latest.lastChangeMs ?? 0));
+  return latestMs + (isRepeated ? AFTER_CRASHES_MS : STEADY_MS);
 }
 
 /** Whether a critical member of the resource is being retried, or has failed and not passed a monitor since its start. */

@@ -62,6 +62,8 @@ interface Members {
   readonly isBusy: boolean;
   /** How long a recovery must last. Longer than {@link STEADY_MS} for a service that may be about to fail as before. */
   readonly steadyMsOf?: (subject: string) => number;
+  /** The cluster time until which a service may be about to crash again. No recovery is reported before that. */
+  readonly crashingUntilMs?: (subject: string) => number;
   /** Whether a resource only supports services, as a disk does. Its outages are recorded, but cause no alert. */
   readonly isSupporting?: (subject: string) => boolean;
   /** Returns the times of an outage that has ended. */
@@ -99,7 +101,9 @@ export function reviewIncidents(
     .filter((incident) => !isOpen(incident))
     .map((incident) => {
       const steadyMs = precedesProblem ? STEADY_MS : steadyMsOf(incident.subject);
-      return { incident, dueMs: endDueMs(incident, healths.get(incident.subject), now, steadyMs) };
+      const crashingMs = (members.crashingUntilMs?.(incident.subject) ?? -Infinity) - now.clusterMs;
+      const dueMs = endDueMs(incident, healths.get(incident.subject), now, steadyMs);
+      return { incident, dueMs: healths.get(incident.subject)?.is === 'up' ? Math.max(dueMs, crashingMs) : dueMs };
     });
   const over = ends.filter(isDue);
   const awaitsChain = members.isBusy && isChainRecovering(current, over);
