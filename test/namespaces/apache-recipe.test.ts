@@ -77,7 +77,9 @@ describe.skipIf(!canRunSoftware || skipReasonForSystemd() !== null)('the recipe 
       await untilAttribute(host, 'pingd', 0);
       // The client has the address that is pinged, so only the status can tell.
       await untilStatus(cluster, host, `the address on ${idle.name}`, ({ settled, resources }) =>
-        resources.some(({ id, node, state }) => settled && id === 'web-ip' && state === 'started' && node === idle.name),
+        resources.some(
+          ({ id, node, state }) => settled && id === 'web-ip' && state === 'started' && node === idle.name,
+        ),
       );
     }
     for (const host of [idle, active]) {

@@ -148,6 +148,7 @@ function assessed(
     hasDiskError: () => false,
     hasLaunchError: () => false,
     staleReplicas: [],
+    untriedFor: () => [],
     releasedBy: () => undefined,
     isUnmanaged: () => false,
     canStoreCommands: true,

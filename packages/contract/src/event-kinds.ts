@@ -54,7 +54,12 @@ export const EVENT_KINDS = {
   'operation-finished': kind('info', 'dim', ['report'], 'A resource operation completed with the expected result.'),
   'operation-failed': kind('error', 'bad', [], 'A resource operation completed with an unexpected result.'),
   failure: kind('error', 'bad', [], 'A resource failed.'),
-  retry: kind('info', null, [], 'The retries of a service that failures have left without a node began or ended.'),
+  retry: kind(
+    'info',
+    null,
+    [],
+    'The retries of a service that failures have left without a node began or ended, or its fallback began.',
+  ),
   'launch-failed': kind('error', 'bad', [], "A node could not launch a resource's agent."),
   'launch-recovered': kind('info', null, [], "A node can launch a resource's agent again."),
   'multiple-active': kind(

@@ -119,7 +119,11 @@ function unmonitoredResources(configuration: ClusterConfiguration, isBeside: boo
 
 function unmonitoredPromotions(configuration: ClusterConfiguration): readonly Risk[] {
   const ids = placedPrimitives(configuration).flatMap(({ primitive: { id, operations }, clone }) =>
-    clone?.promotion && operations.monitors?.length !== 0 && !operations.monitors?.some(({ role }) => role === 'Promoted') ? id : [],
+    clone?.promotion &&
+    operations.monitors?.length !== 0 &&
+    !operations.monitors?.some(({ role }) => role === 'Promoted')
+      ? id
+      : [],
   );
   if (ids.length === 0) return [];
   const message = `The promoted role of ${listedInFull(ids)} has no monitor to notice a failure.`;

@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/retry-stays-with-the-volume
 edits:
   - file: packages/crm/src/dc/planning/retry-trials.ts
     find: |
-      if (!risksData && !INTERRUPTIONS.includes(kind)) return false;
+      return added.some(({ kind }) => INTERRUPTIONS.includes(kind)) ? 'interruption' : null;
     replace: |
-      if (!risksData) return false;
+      return null;

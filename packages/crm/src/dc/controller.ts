@@ -162,6 +162,7 @@ const isDecision = (body: MessageBody): boolean =>
   body.type === 'dispatch' ||
   body.type === 'settled' ||
   body.type === 'retry' ||
+  body.type === 'fallback' ||
   (body.type === 'unfencing' && body.step === 'started') ||
   (body.type === 'fencing' && isFencingDecision(body));
 

@@ -8,8 +8,8 @@
  * 2. **Fence.** The DC fences the nodes that are lost, that an operator has named, that the plan needs fenced, or that
  *    are unfit and keep a service down.
  * 3. **Gate.** The actions without pending predecessors pass safety checks that do not rely on the scheduler (`gates.ts`).
- * 4. **Dispatch.** The DC multicasts the actions that have passed. It also schedules the retries of services that
- *    failures have left without a node.
+ * 4. **Dispatch.** The DC multicasts the actions that have passed. It also decides on the fallbacks and retries of
+ *    services that failures have left without a node.
  * 5. **Settle.** If there was nothing to dispatch, and no work is in flight, it reports that the cluster has settled.
  *
  * The DC never changes the state. Each decision is a message, which takes effect on every member, including the DC, in
@@ -37,6 +37,7 @@ import { neededTargets } from './fencing/targets.ts';
 import { hasStoppedAll, mayBeginWhileFenced, mayRunWhileFrozen, runGates } from './gates.ts';
 import { placementAttributeChanges } from './planning/attribute-changes.ts';
 import { type DispatchInput, dispatchOf } from './planning/dispatch.ts';
+import { reviewFallbacks } from './planning/fallbacks.ts';
 import { readyActions } from './planning/next-steps.ts';
 import { stepNotifications } from './planning/notifications.ts';
 import { reviewRetries } from './planning/retries.ts';
@@ -71,15 +72,14 @@ function decide(cycle: Cycle): void {
   const drainPlans = drainingNodes(state).map((node) => drain(cycle, node));
 
   const dispatched = dispatch(cycle, gate(cycle, model, plan));
-  const retries = reviewRetries({ ...view, model, plan });
-  if (retries.update) effects.send.push({ type: 'retry', epoch: view.epoch, ...retries.update });
+  const recovery = recover(cycle, model, plan);
 
   if (dispatched) memory.pause.begin(state, dispatched, effects);
-  else settle(cycle, model, plan);
+  else if (!recovery.isDeciding) settle(cycle, model, plan);
 
   memory.spacing.begin(view, dispatched, effects);
   report(cycle, model, plan, dispatched);
-  armRecheck([plan, ...drainPlans, retries], view.epochMs, effects);
+  armRecheck([plan, ...drainPlans, recovery], view.epochMs, effects);
 }
 
 const isPlanHeld = ({ view, memory, effects }: Cycle): boolean =>
@@ -188,6 +188,18 @@ function dispatchOnly(cycle: Cycle, plan: Schedule, ready: readonly GraphAction[
   const { view } = cycle;
   const step = { ready, notifications: view.state.transition.notifications, toSend: [] };
   dispatch(cycle, { plan, step, unconfirmed: [], attributeChanges: null });
+}
+
+/** Decides what happens to the services that failures have left without a node. A fallback precedes the retries. */
+function recover({ view, effects }: Cycle, model: ClusterModel, plan: Schedule) {
+  const { epoch } = view;
+  const fallbacks = reviewFallbacks({ ...view, model, plan });
+  if (fallbacks.update) effects.send.push({ type: 'fallback', epoch, ...fallbacks.update });
+  if (fallbacks.update || fallbacks.recheckAtMs !== null)
+    return { isDeciding: true, recheckAtMs: fallbacks.recheckAtMs };
+  const retries = reviewRetries({ ...view, model, plan });
+  if (retries.update) effects.send.push({ type: 'retry', epoch, ...retries.update });
+  return { isDeciding: false, recheckAtMs: retries.recheckAtMs };
 }
 
 // 5. Settle

@@ -65,6 +65,7 @@ import {
 import { applyDescribed } from './apply/instances/agent-metadata.ts';
 import { applyAttributes, applyDampened } from './apply/instances/attributes.ts';
 import { applyDispatch, applySettled } from './apply/instances/dispatches.ts';
+import { applyFallback, INTERVENTIONS } from './apply/instances/fallbacks.ts';
 import { applyLaunchable } from './apply/instances/launch-failures.ts';
 import { noteSent, probeAfterSenders, sendersIn } from './apply/instances/migrations.ts';
 import { applyReport, applyResult } from './apply/instances/results.ts';
@@ -88,6 +89,7 @@ import {
   recordProbeDetails,
   recordProblems,
 } from './reporting/record.ts';
+import { forgoFallbacks } from './rules/fallbacks.ts';
 import { observerRefusal } from './rules/observing.ts';
 import { findNode } from './state/cluster-state.ts';
 import { operationsInFlight } from './state/instance-queries.ts';
@@ -161,6 +163,7 @@ const ADMISSION: { readonly [Type in OrderedBody['type']]: Rule<MessageOf<Type>>
   settled: fromDcInThisEpoch,
   overdue: fromDcInThisEpoch,
   retry: fromDcInThisEpoch,
+  fallback: fromDcInThisEpoch,
   dampened: fromDcInThisEpoch,
   incidents: fromDcInThisEpoch,
   'caught-up': inThisEpoch,
@@ -218,6 +221,7 @@ const HANDLERS: { readonly [Type in Handled]: Handler<MessageOf<Type>> } = {
   unfencing: applyUnfencing,
   overdue: applyOverdue,
   retry: applyRetry,
+  fallback: applyFallback,
   dampened: applyDampened,
   incidents: (context, update) => {
     if (update.takeoverGaps !== undefined) context.state.takeoverGaps = update.takeoverGaps;
@@ -271,6 +275,7 @@ const HANDLERS: { readonly [Type in Handled]: Handler<MessageOf<Type>> } = {
 export function applyCommand(context: ApplyContext, message: CommandMessage): void {
   // The sender may wait for the event that ends the current transition.
   context.state.transition.isAttempt = false;
+  if (INTERVENTIONS.includes(message.command.type)) forgoFallbacks(context.state);
   const refusal = observerRefusal(context.state, context.configuration, message.command);
   if (refusal) refuseCommand(context, message.commandId, refusal);
   else if (changesNothing(context, message.command)) acceptUnchanged(context, message.commandId);

@@ -63,6 +63,11 @@ export const PLAN_EVENTS = {
     const latest = joinWithCommas(changes.map(describeAttribute));
     return omitted === 0 ? latest : t`${latest}, and ${omitted} more attributes have changed`;
   }),
+  'fallback-began': event<{ resource: string; node: string }>(
+    'retry',
+    ({ resource, node }) =>
+      t`${resource} could not start on any other node, so it returns to ${node}, where only its monitor had failed`,
+  ),
   'retries-began': event<{ service: string }>(
     'retry',
     ({ service }) =>

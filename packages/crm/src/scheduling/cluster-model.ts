@@ -9,6 +9,7 @@ import { withoutDrainingNodes } from '../replicated/model/draining.ts';
 import { type ModelInput, wholeModel } from '../replicated/model/whole-model.ts';
 import type { WallClock } from '../replicated/state/writer.ts';
 import { withAvoidedNodes } from './avoided-nodes.ts';
+import { withFallbackBlocks } from './fallback-blocks.ts';
 import { withPinnedInstances } from './pinned-instances.ts';
 import { withSparedNodes } from './spared-nodes.ts';
 import { volumeSets } from './volume-sets.ts';
@@ -17,7 +18,7 @@ import { volumeSets } from './volume-sets.ts';
 export function clusterModel(input: ModelInput): ClusterModel {
   const promotedTogether = volumeSets(input.configuration);
   const whole = { ...wholeModel(input), ...(promotedTogether.length > 0 && { promotedTogether }) };
-  const model = withAvoidedNodes(input, withoutDrainingNodes(input.state, whole));
+  const model = withFallbackBlocks(input, withAvoidedNodes(input, withoutDrainingNodes(input.state, whole)));
   return withPinnedInstances(input, withSparedNodes(input.state, input.configuration, model));
 }
 

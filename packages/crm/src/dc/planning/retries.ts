@@ -6,18 +6,16 @@
  */
 
 import { namesInState, type PlacedPrimitive, type ServiceDefinition, serviceLayout, withoutNumber } from '@nyx/config';
-import type { GraphAction } from '@nyx/scheduler';
 import { type Moment, toEpochMs } from '../../replicated/messages/moment.ts';
 import type { RetryProgress, RetryUpdate } from '../../replicated/messages/retry-messages.ts';
 import { missingNames } from '../../replicated/rules/failure-expiry.ts';
 import { operationModels } from '../../replicated/rules/operation-settings.ts';
-import { actionsFor } from '../../replicated/rules/safety.ts';
 import { isWaivable } from '../../replicated/rules/waivers.ts';
 import { type ConfiguredState, isNodeOnline } from '../../replicated/state/cluster-state.ts';
 import { hasFailedStop } from '../../replicated/state/failures.ts';
 import { instancesOf } from '../../replicated/state/instance.ts';
 import { isKeptStopped } from '../../replicated/state/overrides.ts';
-import { chooseAttempts, type StrandedService, type TrialView } from './retry-trials.ts';
+import { chooseAttempts, hasWork, type StrandedService, type TrialView } from './retry-trials.ts';
 
 const FIRST_DELAY_MS = 5000;
 const DELAY_MAX_MS = 30_000;
@@ -25,8 +23,6 @@ const DELAY_MAX_MS = 30_000;
 const PROMOTION_DELAY_MS = 20_000;
 /** The shortest time that a service must run before its retries end. */
 const STEADY_MIN_MS = 30_000;
-
-const CHANGES: readonly GraphAction['kind'][] = ['start', 'stop', 'promote', 'demote', 'migrateTo', 'migrateFrom'];
 
 export interface RetryReview {
   /** `null` if nothing changes. */
@@ -51,11 +47,12 @@ export function reviewRetries(view: TrialView & Moment): RetryReview {
     const isStranded = facts.missing.length > 0 && facts.waivable.length > 0 && !facts.isBusy;
     if (isStranded && progress?.phase !== 'waiting') stranded.push(facts);
   }
-  const waived = chooseAttempts(view, stranded).flatMap(({ service, instances }) => {
+  const waived = chooseAttempts(view, stranded).flatMap(({ service, instances, untried: others }) => {
     const { id, attempts, missing } = service;
     const resources = [...new Set([...missing, ...instances.map(({ resource }) => resource)].map(withoutNumber))];
     const nodes = [...new Set(instances.map(({ node }) => node))];
-    const base = { service: id, resources, nodes, sinceMs: clusterMs };
+    const untried = others.map(({ resource, node }) => ({ resource: withoutNumber(resource), node }));
+    const base = { service: id, resources, nodes, untried, sinceMs: clusterMs };
     if (known.get(id)?.phase !== 'waiting') {
       next.set(id, { ...base, attempts, phase: 'waiting', durationMs: delayMs(view, service) });
       return [];
@@ -74,9 +71,9 @@ export function reviewRetries(view: TrialView & Moment): RetryReview {
 
 /** Returns the progress if no attempt is scheduled or made now: `before` itself if unchanged, `null` if the retries end. */
 function withoutAttempt(view: TrialView & Moment, before: RetryProgress, facts: Facts): RetryProgress | null {
-  const { service, resources, nodes, attempts, phase } = before;
+  const { service, resources, nodes, untried, attempts, phase } = before;
   const { missing, isBusy, isBlocked, members } = facts;
-  const base = { service, resources, nodes, attempts, sinceMs: view.clusterMs };
+  const base = { service, resources, nodes, untried, attempts, sinceMs: view.clusterMs };
   if (phase === 'waiting' && missing.length > 0 && (isBusy || !isOver(before, view.clusterMs))) return before;
   if (attempts === 0) return null;
   // The record of a blocked service stays, because it may be what spares its node.
@@ -96,7 +93,7 @@ interface Facts extends StrandedService {
 }
 
 function factsOf(view: TrialView, { id, parts }: ServiceDefinition, attempts: number): Facts {
-  const { state, configuration, plan } = view;
+  const { state, configuration } = view;
   const members = parts.flatMap((part) => serviceLayout(configuration).members.get(part) ?? []);
   const names = members.flatMap((placed) => namesInState(configuration, placed));
   const all = instancesOf(state, names);
@@ -108,9 +105,7 @@ function factsOf(view: TrialView, { id, parts }: ServiceDefinition, attempts: nu
     missing: members.flatMap((placed) => (isKeptStopped(state, placed) ? [] : missingNames(view, placed))),
     waivable: online.filter((instance) => isWaivable(view, instance)),
     isBlocked: all.some(hasFailedStop),
-    isBusy:
-      online.some(({ pending }) => pending.some(({ kind }) => kind !== 'monitor')) ||
-      names.some((name) => actionsFor(plan.graph.actions, name).some(({ kind }) => CHANGES.includes(kind))),
+    isBusy: hasWork(view, names),
   };
 }
 

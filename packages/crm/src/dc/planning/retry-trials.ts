@@ -11,8 +11,8 @@ import type { ClusterModel, GraphAction, Schedule } from '@nyx/scheduler';
 import type { PartitionRole } from '../../replicated/agreement/primary-component.ts';
 import { actionsFor } from '../../replicated/rules/safety.ts';
 import { isHardError } from '../../replicated/rules/waivers.ts';
-import { type ConfiguredState, onlineNames } from '../../replicated/state/cluster-state.ts';
-import type { Instance, InstanceKey } from '../../replicated/state/instance.ts';
+import { type ConfiguredState, isNodeOnline, onlineNames } from '../../replicated/state/cluster-state.ts';
+import { type Instance, type InstanceKey, instancesOf } from '../../replicated/state/instance.ts';
 import { makesRun } from '../../replicated/state/instance-queries.ts';
 
 export interface TrialView extends ConfiguredState {
@@ -40,24 +40,43 @@ interface Attempt<Service extends StrandedService> {
   readonly instances: readonly Instance[];
 }
 
-const INTERRUPTIONS: readonly GraphAction['kind'][] = ['stop', 'demote', 'migrateTo'];
+/** An attempt that would bring its service closer to running, with the reason why it must not be made, if any. */
+interface Trial<Service extends StrandedService> extends Attempt<Service> {
+  readonly harm: Harm | null;
+}
 
-/** Returns at most one attempt for each service. Together, they interrupt nothing that runs. */
+type Harm = 'interruption' | 'stale-data';
+
+export const INTERRUPTIONS: readonly GraphAction['kind'][] = ['stop', 'demote', 'migrateTo'];
+const CHANGES: readonly GraphAction['kind'][] = [...INTERRUPTIONS, 'start', 'promote', 'migrateFrom'];
+
+/** Whether an operation other than a monitor is in flight for any of these resources, or the plan changes one. */
+export const hasWork = ({ state, plan }: TrialView, names: readonly string[]): boolean =>
+  instancesOf(state, names).some(
+    ({ node, pending }) => isNodeOnline(state, node) && pending.some(({ kind }) => kind !== 'monitor'),
+  ) || names.some((name) => actionsFor(plan.graph.actions, name).some(({ kind }) => CHANGES.includes(kind)));
+
+/**
+ * Returns at most one attempt for each service. Together, they interrupt nothing that runs. Its `untried` instances would
+ * help too, but only at the cost of an interruption.
+ */
 export function chooseAttempts<Service extends StrandedService>(
   view: TrialView,
   services: readonly Service[],
-): readonly Attempt<Service>[] {
-  const possible = onlineNames(view.state).flatMap((node) =>
+): readonly (Attempt<Service> & { readonly untried: readonly Instance[] })[] {
+  const trials = onlineNames(view.state).flatMap((node) =>
     usefulAttempts(
       view,
       services.map((service) => attemptOn(view, service, node)).filter(({ instances }) => instances.length > 0),
     ),
   );
-  const chosen = [...Map.groupBy(possible, ({ service }) => service).values()].flatMap((own) =>
-    own.toSorted((one, other) => lastFailure(one) - lastFailure(other)).slice(0, 1),
-  );
+  const chosen = [...Map.groupBy(trials, ({ service }) => service).values()].flatMap((own) => {
+    const untried = own.flatMap(({ harm, instances }) => (harm === 'interruption' ? instances : []));
+    const [next] = own.filter(({ harm }) => harm === null).sort((one, other) => lastFailure(one) - lastFailure(other));
+    return next ? { ...next, untried } : [];
+  });
   // Attempts that are harmless by themselves can together displace a service, for example by their utilization.
-  return chosen.length > 1 && doesHarm(view, tryOut(view, chosen)) ? chosen.slice(0, 1) : chosen;
+  return chosen.length > 1 && harmOf(view, tryOut(view, chosen)) ? chosen.slice(0, 1) : chosen;
 }
 
 function attemptOn<Service extends StrandedService>(
@@ -82,41 +101,60 @@ const lastFailure = ({ instances }: Attempt<StrandedService>): number =>
       .map(({ callId }) => callId),
   );
 
-/** Returns the harmless attempts that would bring their service closer to running. */
+/** Returns the attempts that would bring their service closer to running. */
 function usefulAttempts<Service extends StrandedService>(
   view: TrialView,
   attempts: readonly Attempt<Service>[],
-): readonly Attempt<Service>[] {
+): readonly Trial<Service>[] {
   if (attempts.length === 0) return [];
   const actions = tryOut(view, attempts);
   const comesUp = (name: string): boolean => actionsFor(actions, name).some(({ kind }) => makesRun(kind));
-  if (!doesHarm(view, actions)) return attempts.filter(({ service }) => service.missing.some(comesUp));
-  if (attempts.length === 1) return [];
+  const harm = harmOf(view, actions);
+  if (harm === null || attempts.length === 1)
+    return attempts.filter(({ service }) => service.missing.some(comesUp)).map((each) => ({ ...each, harm }));
   // The plan does not say which waiver has caused a stop.
   const half = attempts.length >> 1;
   return [attempts.slice(0, half), attempts.slice(half)].flatMap((part) => usefulAttempts(view, part));
 }
 
-/**
- * Whether the actions add an interruption to the ordinary plan, or the start of a replica that must not be retried. Such a
- * replica is just as stale if the failure of another resource has kept it stopped.
- */
-const doesHarm = ({ configuration, plan }: TrialView, actions: readonly GraphAction[]): boolean =>
-  actions.some(({ kind, recordedAs, node }) => {
-    const placed = recordedAs !== null && primitiveOf(configuration, recordedAs);
-    if (!placed) return false;
-    const risksData = kind === 'start' && placed.clone?.promotion && !allowsRetry(configuration, placed);
-    if (!risksData && !INTERRUPTIONS.includes(kind)) return false;
-    return !actionsFor(plan.graph.actions, recordedAs).some((each) => each.kind === kind && each.node === node);
+/** Returns the starts, stops, changes of role and migrations among the actions that the ordinary plan does not have. */
+export const addedChanges = ({ configuration, plan }: TrialView, actions: readonly GraphAction[]) =>
+  actions.flatMap(({ kind, recordedAs, node }) => {
+    const placed = recordedAs !== null && CHANGES.includes(kind) && primitiveOf(configuration, recordedAs);
+    if (!placed) return [];
+    const isPlanned = actionsFor(plan.graph.actions, recordedAs).some(
+      (each) => each.kind === kind && each.node === node,
+    );
+    return isPlanned ? [] : { kind, placed };
   });
 
-/** Returns the actions of the plan with the waivers. */
-function tryOut({ model, schedule }: TrialView, attempts: readonly Attempt<StrandedService>[]): readonly GraphAction[] {
+/** A replica that must not be retried is just as stale if the failure of another resource has kept it stopped. */
+function harmOf(view: TrialView, actions: readonly GraphAction[]): Harm | null {
+  const added = addedChanges(view, actions);
+  const risksData = added.some(
+    ({ kind, placed }) => kind === 'start' && placed.clone?.promotion && !allowsRetry(view.configuration, placed),
+  );
+  if (risksData) return 'stale-data';
+  return added.some(({ kind }) => INTERRUPTIONS.includes(kind)) ? 'interruption' : null;
+}
+
+const tryOut = (view: TrialView, attempts: readonly Attempt<StrandedService>[]): readonly GraphAction[] =>
+  planWithWaivers(
+    view,
+    { ...view.model, isBalancingPaused: true },
+    attempts.flatMap(({ instances }) => instances),
+  );
+
+/** Returns the actions of the plan for `model` if the failures of these instances are waived. */
+export function planWithWaivers(
+  { schedule }: TrialView,
+  model: ClusterModel,
+  instances: readonly Instance[],
+): readonly GraphAction[] {
   const keyOf = ({ resource, node }: InstanceKey): string => `${resource} ${node}`;
-  const waived = new Set(attempts.flatMap(({ instances }) => instances.map(keyOf)));
+  const waived = new Set(instances.map(keyOf));
   return schedule({
     ...model,
-    isBalancingPaused: true,
     failCounts: model.failCounts.map((each) => (waived.has(keyOf(each)) ? { ...each, isWaived: true } : each)),
     history: model.history.map((each) =>
       waived.has(keyOf(each)) && each.operations.some(isHardError) ? { ...each, operations: [] } : each,

@@ -38,7 +38,7 @@ import {
   PowerChecked,
 } from './fencing-messages.ts';
 import type { Moment } from './moment.ts';
-import { RetryUpdate } from './retry-messages.ts';
+import { FallbackUpdate, RetryUpdate } from './retry-messages.ts';
 import { WitnessMessage } from './witness-messages.ts';
 
 /**
@@ -548,6 +548,7 @@ export const MESSAGE_SCHEMAS = {
   resync: ResyncMessage,
   overdue: Overdue,
   retry: RetryUpdate,
+  fallback: FallbackUpdate,
   command: Command,
   bootstrap: BootstrapMessage,
   durable: Durable,

@@ -101,7 +101,7 @@ const InstanceFailure = ReadonlyFields({
    * then gets it separately, so that an `on-fail` policy such as `block` stays in effect.
    */
   predatesProbe: Flag,
-  /** A retry has lifted the ban that the count causes. The next failure of the instance restores it. */
+  /** A retry or a fallback has lifted the ban that the count causes. The next failure of the instance restores it. */
   isWaived: Type.Optional(Flag),
 });
 
@@ -136,6 +136,8 @@ export const Instance = Type.Object({
   failures: ReadonlyList(InstanceFailure),
   /** The cluster time at which the default `failure-timeout` last began again. See `rules/failure-expiry.ts`. */
   expiryFromMs: Type.Optional(Type.Union([Num, Type.Literal('suspended')])),
+  /** Whether the resource may still return to this node if its failover fails. See `rules/fallbacks.ts`. */
+  fallback: Type.Optional(OneOf('possible', 'running', 'over')),
   /** The end of maintenance mode clears the failures once a probe has found the primary. See `rules/stale-replicas.ts`. */
   awaitsPrimary: Type.Optional(Type.Literal(true)),
   launchFailure: Nullable(LaunchFailure),
@@ -317,6 +319,7 @@ export function clearFailures(instance: Instance): void {
   instance.history = history[0]?.operations ?? [];
   instance.failures = [];
   delete instance.awaitsPrimary;
+  delete instance.fallback;
 }
 
 /** Records the parameters that the instance runs with from now on. */

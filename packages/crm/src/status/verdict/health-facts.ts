@@ -31,8 +31,9 @@ import { bansIn } from '../../replicated/state/agent-attributes.ts';
 import { type ConfiguredState, findNode } from '../../replicated/state/cluster-state.ts';
 import { listFailures } from '../../replicated/state/failures.ts';
 import type { StoredAcknowledgment } from '../../replicated/state/incidents.ts';
-import { findInstance } from '../../replicated/state/instance.ts';
+import { findInstance, type InstanceKey } from '../../replicated/state/instance.ts';
 import { probeResultOf } from '../../replicated/state/probe-results.ts';
+import { retriesOf } from '../../replicated/state/retries.ts';
 import { clusterModel } from '../../scheduling/cluster-model.ts';
 import { attemptFor, countdownFor } from '../countdowns.ts';
 import { replicaStartAdvice } from '../replica-status.ts';
@@ -96,6 +97,8 @@ export interface HealthFacts {
   readonly countdownFor: (node: string) => Countdown | null;
   /** Takes a primitive or a top-level resource. */
   readonly attemptFor: (resource: string) => ReturnType<typeof attemptFor>;
+  /** Returns the banned primitives that the retries of a primitive leave out, because running resources would move. */
+  readonly untriedFor: (resource: string) => readonly InstanceKey[];
   /** Takes a primitive or an instance. */
   readonly allowsRetry: (resource: string) => boolean;
   readonly staleReplicas: readonly StaleReplica[];
@@ -155,6 +158,22 @@ function storageOf({ state, configuration, members, isRecovered, ownFitness }: S
   };
 }
 
+function retryFactsOf(
+  { state, configuration }: StatusInput,
+  view: ConfiguredState | null,
+): Pick<HealthFacts, 'untriedFor' | 'allowsRetry' | 'staleReplicas' | 'releasedBy'> {
+  const stale = view ? staleReplicas(view) : [];
+  return {
+    untriedFor: (id) => retriesOf(state, id).flatMap(({ untried }) => untried),
+    allowsRetry: (resource) => {
+      const own = configuration && primitiveOf(configuration, resource);
+      return !own || allowsRetry(configuration, own);
+    },
+    staleReplicas: stale,
+    releasedBy: (cleanup) => (view ? releasedByCleanup(view.configuration, stale, cleanup) : undefined),
+  };
+}
+
 export function collectHealthFacts(input: StatusInput, status: HealthFacts['status']): HealthFacts {
   const { state, configuration, epochMs, clusterMs, isCurrent, partitionRole, inGracePeriod = [] } = input;
   const layout = configuration && serviceLayout(configuration);
@@ -173,7 +192,6 @@ export function collectHealthFacts(input: StatusInput, status: HealthFacts['stat
   const english = warnings.length === 0 ? [] : inEnglish(() => warningsOf(input, status.resources));
   const failures = isCurrent ? listFailures(state) : [];
   const byResource = Map.groupBy(failures, ({ resource }) => withoutNumber(resource));
-  const stale = view ? staleReplicas(view) : [];
   return {
     status,
     isCurrent,
@@ -210,12 +228,7 @@ export function collectHealthFacts(input: StatusInput, status: HealthFacts['stat
     probeProblems: view ? probeProblems(view, assessments) : [],
     countdownFor: (node) => countdownFor(input, node),
     attemptFor: (id) => attemptFor(input, layout?.members.get(id)?.at(-1)?.primitive.id ?? id),
-    allowsRetry: (resource) => {
-      const own = configuration && primitiveOf(configuration, resource);
-      return !own || allowsRetry(configuration, own);
-    },
-    staleReplicas: stale,
-    releasedBy: (cleanup) => (view ? releasedByCleanup(view.configuration, stale, cleanup) : undefined),
+    ...retryFactsOf(input, view),
     recoveryAdviceFor: recoveryAdviceIn(input),
     replicaStartOf: (resources) => replicaStartAdvice(input, resources),
     absenceOf: (node) => seqAt(state, `node ${node}`),

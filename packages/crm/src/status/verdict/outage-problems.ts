@@ -154,6 +154,13 @@ function awaitedNode(cause: OutageCause): string | null {
 function repairStep(facts: HealthFacts, top: string, resource: string): NextStep {
   const { attemptFor, allowsRetry } = facts;
   const outlook = attemptFor(top) ? [t`Nyx keeps trying to start the service, but moves nothing that runs.`] : [];
+  const untried = facts
+    .untriedFor(resource)
+    .slice(0, 3)
+    .map(
+      ({ resource: banned, node }) =>
+        t`It does not retry on ${node}. To move the service and try there, run \`nyxctl cleanup ${banned} --node ${node}\`.`,
+    );
   const setting = allowsRetry(resource)
     ? []
     : [
@@ -161,7 +168,10 @@ function repairStep(facts: HealthFacts, top: string, resource: string): NextStep
       ];
   const caution = t`Before you work on the data, run \`nyxctl maintenance on\`, and afterward \`nyxctl maintenance off\`.`;
   const { text, action } = cleanupStep(facts, resource);
-  return { text: joinSentences([...outlook, ...setting, caution, text]), action };
+  return {
+    text: joinSentences([...outlook, ...(outlook.length > 0 ? untried : []), ...setting, caution, text]),
+    action,
+  };
 }
 
 function unansweredStep(

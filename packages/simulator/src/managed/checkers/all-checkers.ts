@@ -4,6 +4,7 @@ import type { ManagedCluster } from '../world/managed-cluster.ts';
 import { AcknowledgedChangesStay } from './acknowledged.ts';
 import { AnnouncedWaitsAreTrue } from './announced-wait.ts';
 import type { ManagedChecker } from './checker.ts';
+import { FallbacksAreEarned } from './earned-fallbacks.ts';
 import { FailuresLastTheirTimeout } from './failure-expiry.ts';
 import { NoNodeFencesItself } from './fenced-by-others.ts';
 import { LostNodesAreFencedFirst } from './fenced-first.ts';
@@ -41,6 +42,7 @@ export const managedCheckers = (cluster: ManagedCluster): readonly ManagedChecke
   new FailuresLastTheirTimeout(cluster),
   new OperationsDoNotLoop(cluster),
   new RetriesDoNoHarm(cluster),
+  new FallbacksAreEarned(),
   new ResourcesStopBeforeShutdown(),
   new ReturnsStopNothing(cluster),
   new NoNeedlessFencing(cluster),

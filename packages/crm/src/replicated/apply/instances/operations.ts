@@ -15,6 +15,7 @@ import type { InstanceEvent } from '../../machines/instance-machine.ts';
 import { isLeaving, isOnline } from '../../machines/node-machine.ts';
 import type { Dispatch, DispatchedOperation, Result } from '../../messages/messages.ts';
 import { recordBookmark, writeEntry } from '../../reporting/record.ts';
+import { forgoFallbacks, noteFailureForFallbacks } from '../../rules/fallbacks.ts';
 import { isIgnored, leavesUnpromoted, noteVerifiedEffect } from '../../rules/ignored-failures.ts';
 import { operationModels } from '../../rules/operation-settings.ts';
 import { updateOwnership } from '../../rules/ownership.ts';
@@ -224,7 +225,10 @@ export function recordEnd(context: RecordingContext, instance: Instance, ended: 
   if (instance.state === 'unknown') return;
   noteVerifiedEffect(instance);
   // A successful start shows that no earlier failure keeps the resource off this node.
-  if (event === 'SUCCEEDED' && ended.operation === 'start') endOnFailPolicies(instance);
+  if (event === 'SUCCEEDED' && ended.operation === 'start') {
+    endOnFailPolicies(instance);
+    forgoFallbacks(context.state, instance.resource);
+  }
   addToHistory(context, instance, ended, isExcused && blame === 'counted' ? 'listed' : blame);
   if (event !== null) updateOwnership(instance, judgeResult(ended) !== 'failed');
 }
@@ -276,4 +280,5 @@ function addToHistory(context: RecordingContext, instance: Instance, ended: Ende
     ...(blame === 'listed' && known?.isWaived && { isWaived: true }),
   };
   instance.failures = [...instance.failures.filter((other) => other !== known), failure];
+  if (configuration) noteFailureForFallbacks({ state, configuration }, instance, latest);
 }

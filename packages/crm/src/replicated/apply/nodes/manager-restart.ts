@@ -38,7 +38,9 @@ function endFailures({ state, configuration }: Cluster, node: string): void {
   const holders = view && holdersOfStaleReplicas(view);
   for (const instance of instancesOn(state, node)) {
     const kept = view && (holders?.has(instance) || outlastsBoot(view, instance)) ? instance.failures : [];
+    const { fallback } = instance;
     clearFailures(instance);
+    if (fallback && kept.length > 0) instance.fallback = fallback;
     instance.failures = kept
       .filter(({ latest }) => latest.operation !== 'stop')
       .map(({ count, latest }) => ({ count, latest, predatesProbe: false }));

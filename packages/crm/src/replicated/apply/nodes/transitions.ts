@@ -4,6 +4,7 @@ import { assertNever } from '@nyx/foundation';
 import { phrase } from '../../../reporting/phrases.ts';
 import { type ConditionEvent, isMember, isOnline, nextCondition } from '../../machines/node-machine.ts';
 import { recordBookmark } from '../../reporting/record.ts';
+import { forgoFallbacks } from '../../rules/fallbacks.ts';
 import { withoutTransientOf } from '../../state/agent-attributes.ts';
 import {
   type ClusterState,
@@ -25,6 +26,7 @@ export function sendNodeEvent(state: ClusterState, node: NodeRecord, event: Cond
   const hasChanged = condition !== node.condition;
   if (!hasChanged && !REENTERING.includes(event)) return false;
   node.condition = condition;
+  forgoFallbacks(state);
   if (!isOnline(node)) {
     abandonFencingBy(state, node.name);
     node.memberSince = 0;

@@ -1,0 +1,62 @@
+/**
+ * Tracks whether a failover may still be undone, in `Instance.fallback`. The DC decides in `dc/planning/fallbacks.ts`.
+ *
+ * | phase      | meaning                                                                                               |
+ * |------------|-------------------------------------------------------------------------------------------------------|
+ * | none       | Failed monitors have not banned the instance since its failures were last cleared.                    |
+ * | `possible` | They have just done so, and nothing but that failover has happened since.                             |
+ * | `running`  | The ban is waived, and the service is on its way back, or a failed stop or demotion has blocked that. |
+ * | `over`     | The fallback has been made or missed. Only clearing the failures allows another one.                  |
+ */
+
+import { type ClusterConfiguration, primitiveOf, serviceLayout, topLevelOf } from '@nyx/config';
+import type { OperationRecord } from '@nyx/scheduler';
+import type { ClusterState, ConfiguredState } from '../state/cluster-state.ts';
+import { type Instance, instancesOf } from '../state/instance.ts';
+import { mayRun } from '../state/instance-queries.ts';
+import { isBanned, isHardError } from './waivers.ts';
+
+/** Returns the top-level resources that a fallback of the resource may move: its services, and those that share a part. */
+export function reachOfFallback(configuration: ClusterConfiguration, resource: string): ReadonlySet<string> {
+  const { services, usersOf } = serviceLayout(configuration);
+  const partsOfUsers = (tops: readonly string[]): readonly string[] => {
+    const users = new Set(tops.flatMap((top) => usersOf.get(top) ?? []));
+    return services.flatMap(({ id, parts }) => (users.has(id) ? parts : []));
+  };
+  const placed = primitiveOf(configuration, resource);
+  return new Set(partsOfUsers(partsOfUsers(placed ? [topLevelOf(placed)] : [])));
+}
+
+/** Whether the operation gives up a role, so that its failure would normally get the node fenced. */
+export const isRelease = (operation: string): boolean => operation === 'stop' || operation === 'demote';
+
+/** Call it once `failure` has been added to the failures of `failed`. */
+export function noteFailureForFallbacks(view: ConfiguredState, failed: Instance, failure: OperationRecord): void {
+  const { state, configuration } = view;
+  const placed = primitiveOf(configuration, failed.resource);
+  if (!placed) return;
+  if (failure.intervalMs > 0 && !placed.clone && !failed.fallback && isBanned(configuration, failed)) {
+    const hasOnlyCrashed = failed.failures.every(({ latest }) => latest.intervalMs > 0 && !isHardError(latest));
+    failed.fallback = hasOnlyCrashed ? 'possible' : 'over';
+  }
+  // A start that has timed out may have been recovering data, and may still be doing so.
+  const hasTimedOut = failure.operation === 'start' && failure.status === 'timed-out';
+  if (!hasTimedOut && !isRelease(failure.operation)) return;
+  for (const each of state.instances) {
+    const isOpen = each.fallback === 'possible' || each.fallback === 'running';
+    if (!isOpen || !reachOfFallback(configuration, each.resource).has(topLevelOf(placed))) continue;
+    if (each.fallback === 'possible') each.fallback = 'over';
+    else restoreBan(each);
+  }
+}
+
+/** Ends the waiver of a fallback that has not arrived, so that nothing moves later. */
+export function restoreBan(instance: Instance): void {
+  if (!mayRun(instance)) instance.failures = instance.failures.map(({ isWaived: _, ...failure }) => failure);
+}
+
+/** Rules out the fallbacks that have not begun: those of one resource, or all. */
+export function forgoFallbacks(state: ClusterState, resource?: string): void {
+  for (const instance of resource === undefined ? state.instances : instancesOf(state, [resource]))
+    if (instance.fallback === 'possible') instance.fallback = 'over';
+}
