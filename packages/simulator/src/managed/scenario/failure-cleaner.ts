@@ -1,4 +1,4 @@
-/** Simulates the operator whom `on-fail: block` and `ignore` need once the faults are repaired. */
+/** Simulates the operator whom `on-fail: block`, `ignore` and the default `failure-timeout` need once the faults are repaired. */
 import { listFailures } from '@nyx/crm/core';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 

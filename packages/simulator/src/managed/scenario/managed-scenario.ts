@@ -645,6 +645,12 @@ const SECOND_LEVEL_SHARES: Readonly<Record<string, number>> = {
   levels: 1,
 };
 
+/** The scenarios in which some clusters have the default `failure-timeout`, so that no expiry ends their retries. */
+const LASTING_FAILURE_SCENARIOS: readonly (string | null)[] = [null, 'unattended'];
+
+const sometimesLasting: Narrowed = (drawn, random) =>
+  random.chance(0.2) ? { ...drawn, terms: { ...drawn.terms, failureTimeout: 'default' } } : drawn;
+
 /** The scenarios whose clusters can have a DRBD volume. */
 const VOLUME_SCENARIOS: readonly (string | null)[] = [null, 'witness', 'drbd'];
 
@@ -653,7 +659,10 @@ export const MANAGED_SCENARIO_NAMES: readonly string[] = Object.keys(NAMED);
 
 /** Generates a random scenario, restricted to the named scenario unless `name` is `null`. */
 export function makeManagedScenario(random: SeededRandom, name: string | null): ManagedScenario {
-  const drawn = drawManagedScenario(random);
+  const plain = drawManagedScenario(random);
+  const drawn = LASTING_FAILURE_SCENARIOS.includes(name)
+    ? sometimesLasting(plain, random.stream('failure timeout'))
+    : plain;
   if (name === null && random.stream('unfenced').chance(0.15)) return withoutFencing(drawn, random);
   const hasLaunchFaults = name === null && random.stream('launch').chance(0.15);
   const narrowed =

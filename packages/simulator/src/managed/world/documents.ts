@@ -67,7 +67,7 @@ export interface DocumentTerms {
   readonly variants: Readonly<Record<string, number>>;
   /** The unmanaged resources. `all` makes every resource unmanaged. */
   readonly unmanaged: 'all' | readonly string[];
-  /** When failures expire, such as `30s`. With `never`, only a cleanup clears them. */
+  /** When failures expire, such as `30s`. With `never`, only a cleanup clears them. `default` omits the setting. */
   readonly failureTimeout: string;
   /**
    * The fencing method. `disk` is fabric fencing: one device revokes a node's access to a shared disk and leaves the
@@ -287,6 +287,7 @@ export function documentOf(terms: DocumentTerms): string {
   ];
   const probe = terms.hasClientProbe ? [`    clients: "${SERVICE_ADDRESS}"`] : [];
   const multipleActive = terms.multipleActive ? `, multiple-active: ${terms.multipleActive}` : '';
+  const failureTimeout = terms.failureTimeout === 'default' ? '' : `, failure-timeout: ${terms.failureTimeout}`;
   const options = settingsAt(terms, 'options');
   return [
     'cluster: simulated',
@@ -307,7 +308,7 @@ export function documentOf(terms: DocumentTerms): string {
     ...(constraints.length > 0 ? ['constraints:', ...constraints] : []),
     ...settingsAt(terms, 'document'),
     ...(options.length > 0 ? [`options: { ${options.join(', ')} }`] : []),
-    `defaults: { stickiness: ${terms.stickiness}, failure-timeout: ${terms.failureTimeout}, is-managed: ${terms.unmanaged !== 'all'}${multipleActive}${more(terms, 'defaults')} }`,
+    `defaults: { stickiness: ${terms.stickiness}${failureTimeout}, is-managed: ${terms.unmanaged !== 'all'}${multipleActive}${more(terms, 'defaults')} }`,
     '',
   ].join('\n');
 }
