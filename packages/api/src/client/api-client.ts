@@ -531,15 +531,13 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
     move: (resource, node, wait) => change(`/api/v1/resources/${segment(resource)}/move`, { node }, wait),
     acknowledge: (id) => change(`/api/v1/acknowledgments/${segment(id)}`, undefined, null),
     unacknowledge: (id) => change(`/api/v1/acknowledgments/${segment(id)}`, undefined, null, 'DELETE'),
-    cleanup: (resource, node, wait, acceptDataLoss) =>
-      change(
-        resource === null ? '/api/v1/cleanup' : `/api/v1/resources/${segment(resource)}/cleanup`,
-        { node, acceptDataLoss },
-        wait,
-      ),
+    cleanup: (resource, node, wait, acceptDataLoss) => change(cleanupPath(resource), { node, acceptDataLoss }, wait),
     ...localNodeCalls(transport, change),
     certificate: () => ask('/api/v1/certificate'),
     setSiteCertificate: (site, scope) =>
       question(site === null ? 'DELETE' : 'PUT', `/api/v1/certificate?scope=${scope}`, site ?? undefined),
   };
 }
+
+const cleanupPath = (resource: string | null): string =>
+  resource === null ? '/api/v1/cleanup' : `/api/v1/resources/${segment(resource)}/cleanup`;

@@ -218,10 +218,14 @@ describe('there is no fallback', () => {
 });
 
 it.each([
-  ['stop disk', site()],
-  ['demote data', site()],
-  ['stop disk', site().replace(/Filesystem", operations: \{/, '$& stop: { on-fail: fence },')],
-])('a failed %s during a fallback blocks, fences nothing, and ends the move (%#)', (operation, text) => {
+  ['a failed stop', 'stop disk', site()],
+  ['a failed demotion', 'demote data', site()],
+  [
+    'a failed stop with on-fail: fence',
+    'stop disk',
+    site().replace(/Filesystem", operations: \{/, '$& stop: { on-fail: fence },'),
+  ],
+])('%s during a fallback blocks, fences nothing, and ends the move', (_, operation, text) => {
   const { scene, faults, crashThrice, count } = withBrokenStandby({ document: text });
   faults.set(new RegExp(`${operation} node-2`), FAILS);
   crashThrice();
