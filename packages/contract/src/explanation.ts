@@ -23,6 +23,9 @@ export const CandidateReasonsSchema = Named('CandidateReasons', {
   parts: Type.Array(
     Closed({ kind: Type.String(), source: Type.String(), score: Type.Integer(), sentence: Type.String() }),
   ),
+  lostBecause: Nullable(
+    text('Why a node with the verdict `possible` was not chosen, unless its score is simply lower.'),
+  ),
 });
 
 const EXPLANATION = {

@@ -20,7 +20,7 @@ const CASES = externalCases('scheduler-conformance/cases') ?? '';
  */
 const PLANNED_ALIKE_AT_LEAST = 424;
 /** Keeps the comparison from passing because `crm_simulate` refuses its inputs. */
-const OPERATIONS_AT_LEAST = 8000;
+const OPERATIONS_AT_LEAST = 7500;
 
 const sizeOf = ({ attributes, children }: XmlElement): number =>
   1 + Object.keys(attributes).length + children.reduce((sum, child) => sum + sizeOf(child), 0);

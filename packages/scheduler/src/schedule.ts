@@ -1,18 +1,20 @@
-/** The scheduler's entry point: runs the phases on a model and converts the working state to the public plan. */
+/**
+ * The scheduler's entry point. It compiles the configuration into slots, observes their state, places them, and sequences the
+ * steps. `docs/reference/scheduling.md` states the rules.
+ */
 
-import { NyxError } from '@nyx/foundation';
-import { situationOf } from './adapter/situation.ts';
-import { promotionOf } from './assign/promotable.ts';
+import { assert } from '@nyx/foundation';
+import type { Slot } from './compile/slot.ts';
 import { checkModel } from './model/check.ts';
 import type { ClusterModel } from './model/cluster-model.ts';
 import { primitivesIn } from './model/resource-tree.ts';
-import type { Candidate, NodeVerdict, Promotion, ResourceAssignment, Schedule } from './plan/schedule.ts';
-import { runPromotingTogether } from './promote-together.ts';
+import type { ObservedNode, ObservedSlot } from './observe/observation.ts';
+import { type ObservedCluster, observe } from './observe/observe.ts';
+import { place } from './place/place.ts';
+import type { ExplainedTarget } from './place/placement.ts';
+import type { AssignedRole, NodeVerdict, ResourceAssignment, Schedule } from './plan/schedule.ts';
 import { nextChange } from './rules/next-change.ts';
 import { sequence } from './sequence/sequence.ts';
-import { isAvailable } from './state/availability.ts';
-import { assignedRole, type Cluster, primitivesOf, type Resource, topOf } from './state/cluster.ts';
-import { contributionsOf } from './state/node-scores.ts';
 
 /**
  * Computes the plan for `model`. Deterministic: equal models give byte-identical plans.
@@ -21,31 +23,18 @@ import { contributionsOf } from './state/node-scores.ts';
  */
 export function schedule(model: ClusterModel): Schedule {
   checkModel(model);
-  return withinStack(() => describe(runPromotingTogether(model)));
-}
-
-/**
- * Calls `plan` and reports a stack overflow as an invalid model. Colocation chains are followed recursively, so a very
- * long one overflows the stack.
- */
-function withinStack(plan: () => Schedule): Schedule {
-  try {
-    return plan();
-  } catch (error) {
-    if (!(error instanceof RangeError)) throw error;
-    const message = 'a chain of colocation constraints is too long for the scheduler to process';
-    throw new NyxError('NYX_SCHEDULER_INVALID_MODEL', message, { cause: error });
-  }
-}
-
-function describe(cluster: Cluster): Schedule {
-  const assigned = cluster.resources.flatMap(primitivesOf).map(describeAssignment);
-  const { graph, summary } = sequence(situationOf(cluster));
+  const cluster = observe(model);
+  const { slots, observation } = cluster;
+  const placement = place(cluster);
+  const { graph, summary } = sequence({ ...cluster, placement });
+  const resources = slots.map((slot) =>
+    describeAssignment(slot, observation.slots.get(slot.id), placement.get(slot.id)),
+  );
   return {
-    assignment: { resources: assigned },
+    assignment: { resources },
     graph,
     summary,
-    nodes: cluster.nodes.map(describeNode),
+    nodes: [...observation.nodes.values()].map(describeNode),
     recheckAtMs: recheckAt(cluster),
     blocked: summary.flatMap((entry) =>
       entry.blocked && entry.resource !== null
@@ -56,55 +45,40 @@ function describe(cluster: Cluster): Schedule {
 }
 
 /** Returns the earliest time at which something expires or a time-based rule may change its result. */
-function recheckAt({ model, recheckAtMs }: Cluster): number | null {
+function recheckAt({ model, observation }: ObservedCluster): number | null {
   const conditions = [
     ...model.constraints.locations.flatMap(({ rules = [] }) => rules),
     ...model.resources.flatMap(primitivesIn).flatMap(({ conditionalParameters = [] }) => conditionalParameters),
   ].map(({ condition }) => condition);
-  const moments = [recheckAtMs, ...conditions.map((condition) => nextChange(condition, model))];
+  const moments = [observation.recheckAtMs, ...conditions.map((condition) => nextChange(condition, model))];
   return moments.reduce((first, moment) => (first === null || (moment !== null && moment < first) ? moment : first));
 }
 
-function describeAssignment(resource: Resource): ResourceAssignment {
+function describeAssignment(slot: Slot, observed?: ObservedSlot, target?: ExplainedTarget): ResourceAssignment {
+  assert(observed && target, 'every slot must have been observed and placed');
   return {
-    resource: resource.id,
-    top: topOf(resource).id,
-    managed: resource.managed,
-    blocked: resource.blocked,
-    currentRole: assignedRole(resource.role),
-    currentNodes: resource.runningOn.map((node) => node.name),
-    nextRole: assignedRole(resource.nextRole),
-    nextNode: resource.assignedTo?.name ?? null,
-    candidates: candidatesOf(resource),
-    promotion: promotionOfMember(resource),
+    resource: slot.id,
+    top: slot.top,
+    managed: observed.control === 'managed' && !observed.isBlocked,
+    blocked: observed.isBlocked,
+    currentRole: highestRole(observed),
+    currentNodes: observed.copies.map(({ node }) => node),
+    nextRole: target.role,
+    nextNode: target.node,
+    candidates: target.candidates,
+    promotion: target.promotion,
   };
 }
 
-/**
- * Returns the promotion details of the clone instance that contains the resource. A cloned group is promoted as a
- * whole.
- */
-function promotionOfMember(resource: Resource): Promotion | null {
-  for (let each = resource; each.parent; each = each.parent) {
-    if (each.parent.clone) return promotionOf(each.parent, each);
-  }
-  return null;
-}
+const highestRole = ({ copies }: ObservedSlot): AssignedRole =>
+  (copies.find(({ role }) => role === 'Promoted') ?? copies[0])?.role ?? 'Stopped';
 
-const candidatesOf = (resource: Resource): readonly Candidate[] =>
-  [...resource.scores].map(([node, score]) => ({
-    node: node.name,
-    score: score.value,
-    contributions: contributionsOf(score),
-    available: isAvailable(node),
-  }));
-
-const describeNode = (node: Cluster['nodes'][number]): NodeVerdict => ({
-  node: node.name,
-  online: node.online,
-  unclean: node.unclean,
-  standby: node.standby,
-  pending: node.pending,
-  maintenance: node.maintenance,
-  reason: node.uncleanReason,
+const describeNode = ({ name, contact, fencing, standby, isInMaintenance }: ObservedNode): NodeVerdict => ({
+  node: name,
+  online: contact !== 'absent',
+  unclean: fencing !== null,
+  standby: standby !== null,
+  pending: contact === 'joining',
+  maintenance: isInMaintenance,
+  reason: fencing?.reason ?? null,
 });

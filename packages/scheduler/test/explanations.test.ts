@@ -1,5 +1,5 @@
 /**
- * Checks that explanations are correct and complete: score contributions add up to the score, and a resource
+ * Checks that explanations are correct and complete: score preferences add up to the score, and a resource
  * that cannot run has a reason for every node.
  *
  * Uses generated clusters and, if available, a sample of the conformance cases. Set NYX_REASONS=all to use every case.
@@ -18,27 +18,28 @@ const all = process.env.NYX_REASONS === 'all';
 const SCORES_OF_EVERY = all ? 1 : 8;
 
 it('lists the score attribute of a node as a contribution to a resource score', () => {
-  const cib = `<cib><configuration><crm_config/>
+  const cib = `<cib><configuration><crm_config><cluster_property_set id="o">
+    <nvpair id="f" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
     <nodes><node id="1" uname="one" score="100"/><node id="2" uname="two"/></nodes>
     <resources><primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/></resources>
     <constraints/></configuration><status/></cib>`;
   const [web] = schedule(readCib(cib, { nowMs: 0 })).assignment.resources;
   expect(web?.candidates.find(({ node }) => node === 'one')).toMatchObject({
     score: 100,
-    contributions: [{ kind: 'node-score', source: 'one', score: 100 }],
+    preferences: [{ kind: 'node-score', source: 'one', score: 100 }],
   });
 });
 
 it.skipIf(!hasCases)(
-  'every score in the conformance cases is the sum of its contributions',
+  'every score in the conformance cases is the sum of its preferences',
   () => {
     const wrong = publishedCases(SCORES_OF_EVERY).flatMap(({ name, model }) =>
       schedule(model).assignment.resources.flatMap(({ resource, candidates }) =>
         candidates
           .filter(
-            ({ score, contributions }) => contributions.reduce((sum, part) => addScores(sum, part.score), 0) !== score,
+            ({ score, preferences }) => preferences.reduce((sum, part) => addScores(sum, part.score), 0) !== score,
           )
-          .map(({ node, score, contributions }) => ({ name, resource, node, score, contributions })),
+          .map(({ node, score, preferences }) => ({ name, resource, node, score, preferences })),
       ),
     );
     expect(wrong).toEqual([]);

@@ -7,9 +7,10 @@ import { causesToReasons, remedyOf } from '../src/explain/diagnosis/cause.ts';
 import { diagnose, diagnoseAbsence } from '../src/explain/diagnosis/diagnose.ts';
 import { ineffectiveConstraints } from '../src/explain/diagnosis/ineffective-constraints.ts';
 import { indexedPlan } from '../src/explain/diagnosis/plan-index.ts';
+import { lostByWords } from '../src/explain/diagnosis/ranking.ts';
 import { orderWords } from '../src/explain/diagnosis/steps.ts';
 import { purposeOf } from '../src/explain/purposes.ts';
-import { actionWords, contributionWords, nextWords } from '../src/explain/words.ts';
+import { actionWords, banWords, nextWords, preferenceWords } from '../src/explain/words.ts';
 import { type ClusterModel, consequences, placementWords, readCib, schedule } from '../src/index.ts';
 import { generateCluster } from '../tools/fuzz/generate.ts';
 import { LIFECYCLE } from './reference-life/life.ts';
@@ -56,7 +57,11 @@ function explanations(model: ClusterModel): string[] {
       .filter(({ kind }) => kind !== 'pseudo')
       .flatMap((action) => [actionWords(action), purposeOf(plan, action)]),
     ...members.flatMap(({ candidates }) =>
-      candidates.flatMap(({ contributions }) => contributions.map(contributionWords)),
+      candidates.flatMap(({ bans, preferences, lostBy }) => [
+        ...bans.map(banWords),
+        ...preferences.map(preferenceWords),
+        ...(lostBy ? [lostByWords(lostBy)] : []),
+      ]),
     ),
     ...members.map(({ resource }) => nextWords(plan, new Set([resource]))),
     ...placements(model),

@@ -1,6 +1,6 @@
 /**
  * Checks that names and configuration order do not affect scheduling, except as listed in
- * `docs/internals/scheduler/tie-breaks.md`.
+ * `docs/reference/scheduling.md`.
  *
  * Uses generated clusters and, if available, a sample of the conformance cases. Set NYX_REASONS=all to use every case.
  */

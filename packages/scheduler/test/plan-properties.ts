@@ -7,7 +7,6 @@
 import {
   type ClusterModel,
   type GraphAction,
-  INFINITY,
   inject,
   type ResourceAssignment,
   type ResourceModel,
@@ -262,8 +261,8 @@ export function withMoveIncentives(settled: ClusterModel): ClusterModel {
 
 /**
  * Checks that no resource with infinite stickiness moves because other nodes join or are preferred. A move is allowed
- * only if the current node scores -INFINITY, for example because it lacks capacity, or if that node is unavailable:
- * an order can block the stop on a standby node until another node joins.
+ * only if the resource or a mandatory dependent is banned from the current node, which includes an unavailable
+ * node: an order can block the stop on a standby node until another node joins.
  */
 export function needlessMoves(settled: ClusterModel): readonly string[] {
   const { summary, assignment } = schedule(withMoveIncentives(settled));
@@ -271,7 +270,7 @@ export function needlessMoves(settled: ClusterModel): readonly string[] {
     assignment.resources
       .find((assigned) => assigned.resource === resource)
       ?.candidates.some(
-        (each) => each.node === node && (!each.available || each.contributions.some(({ score }) => score <= -INFINITY)),
+        (each) => each.node === node && (each.bans.length > 0 || each.lostBy?.criterion === 'dependents'),
       ) === true;
   return summary
     .filter(

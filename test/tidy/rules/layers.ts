@@ -16,8 +16,8 @@ const LAYERS: Readonly<Record<string, string>> = {
   'packages/crm/src/replicated': 'machines messages state agreement rules model reporting apply *',
   'packages/crm/src/replicated/apply': '* instances nodes commands',
   'packages/crm/src/dc': 'planning fencing alerts *',
-  'packages/scheduler/src': `model rules plan history state replay cib constraints assign run.ts promote-together.ts
-    compile observe place sequence adapter schedule.ts status simulate explain index.ts`,
+  'packages/scheduler/src': `model rules plan history state cib compile observe replay
+    place sequence schedule.ts status simulate explain index.ts`,
   'packages/crm/src/member': 'alerts fencing witness * checkpoint reporting',
 };
 

@@ -57,10 +57,14 @@ function candidateLines(heading: string, candidates: readonly CandidateReasons[]
   const scores = widest(candidates.map(({ score }) => scoreText(score)));
   return [
     ...foldLine(paper.styles.bold(heading), paper.columns),
-    ...candidates.flatMap(({ node, verdict, score, parts }) => {
+    ...candidates.flatMap(({ node, verdict, score, parts, lostBecause }) => {
       const first = `  ${VERDICTS[verdict]} ${node.padEnd(names)}  ${scoreText(score).padStart(scores)}  `;
       const sum = parts.map((part) => `${part.sentence} ${scoreText(part.score)}`).join(', ');
-      return hangingText(first, printable(sum), paper.columns).map((line) => line.trimEnd());
+      return hangingText(
+        first,
+        printable(lostBecause === null ? sum : `${sum} (${lostBecause})`.trimStart()),
+        paper.columns,
+      ).map((line) => line.trimEnd());
     }),
   ];
 }

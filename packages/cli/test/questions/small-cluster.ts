@@ -78,9 +78,11 @@ const agentOf = ({ resources }: SmallCluster, id: string): string =>
 function records(id: string, agent: string, done: readonly Outcome[]): string {
   const lines = done.map(({ operation, code, expected = 0, intervalMs = 0, secondsAgo = 3600, reason = '' }, index) => {
     const key = `${index + 1}:1:${expected}:00000000-0000-4000-8000-000000000000`;
+    // The digests are those of no parameters. A failure under other parameters than the configured ones would not count.
+    const digest = code === expected ? `op-digest="${intervalMs > 0 ? WATCHED : PLAIN}"` : '';
     return `<lrm_rsc_op id="${id}-${index}" operation="${operation}" interval="${intervalMs}" call-id="${index + 1}"
       rc-code="${code}" op-status="0" transition-key="${key}" exit-reason="${reason}"
-      op-digest="${intervalMs > 0 ? WATCHED : PLAIN}" last-rc-change="${SAVED_AT - secondsAgo}"/>`;
+      ${digest} last-rc-change="${SAVED_AT - secondsAgo}"/>`;
   });
   return `<lrm_resource id="${id}" ${agent}>${lines.join('')}</lrm_resource>`;
 }

@@ -14,7 +14,7 @@ import {
   topLevelOf,
   withoutNumber,
 } from '@nyx/config';
-import { type ClusterModel, INFINITY, inject, noTakeoverWords, type Schedule } from '@nyx/scheduler';
+import { type ClusterModel, inject, noTakeoverWords, type Schedule } from '@nyx/scheduler';
 import type { Environment } from '../replicated/apply/context.ts';
 import { isOnline } from '../replicated/machines/node-machine.ts';
 import type { Successor } from '../replicated/messages/alert-messages.ts';
@@ -132,8 +132,8 @@ function placementObstacle(
   for (const { resource, candidates } of then.assignment.resources) {
     if (!ids.has(withoutNumber(resource))) continue;
     const nodes = candidates
-      .filter(({ contributions }) => contributions.some(({ kind, score }) => kind === 'failures' && score <= -INFINITY))
-      .flatMap((candidate) => (candidate.available ? candidate.node : []));
+      .filter(({ available, bans }) => available && bans.some(({ kind }) => kind === 'failures'))
+      .map((candidate) => candidate.node);
     const failedResource = withoutNumber(resource);
     if (nodes.length > 0)
       return {

@@ -12,13 +12,11 @@ import { withAvoidedNodes } from './avoided-nodes.ts';
 import { withFallbackBlocks } from './fallback-blocks.ts';
 import { withPinnedInstances } from './pinned-instances.ts';
 import { withSparedNodes } from './spared-nodes.ts';
-import { volumeSets } from './volume-sets.ts';
 
 /** Returns the model from which the DC plans, and from which the status and all predictions are derived. */
 export function clusterModel(input: ModelInput): ClusterModel {
-  const promotedTogether = volumeSets(input.configuration);
-  const whole = { ...wholeModel(input), ...(promotedTogether.length > 0 && { promotedTogether }) };
-  const model = withFallbackBlocks(input, withAvoidedNodes(input, withoutDrainingNodes(input.state, whole)));
+  const present = withoutDrainingNodes(input.state, wholeModel(input));
+  const model = withFallbackBlocks(input, withAvoidedNodes(input, present));
   return withPinnedInstances(input, withSparedNodes(input.state, input.configuration, model));
 }
 

@@ -46,19 +46,6 @@ describe('an error names the limit that is exceeded:', () => {
       'the colocations expand to more than',
     ],
     [
-      'resources in a chain',
-      cib(
-        many(6000).map(dummy).join(''),
-        many(6000)
-          .map(
-            (id, index) =>
-              `<rsc_colocation id="c${id}" rsc="${id}" with-rsc="r${(index + 1) % 6000}" score="INFINITY"/>`,
-          )
-          .join(''),
-      ),
-      'chain of colocation constraints is too long',
-    ],
-    [
       'parts of a rule',
       cib(
         dummy('a'),

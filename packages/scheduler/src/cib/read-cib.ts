@@ -13,7 +13,7 @@ import { attributeBlocks, mergeBlocks } from './attribute-blocks.ts';
 import { type CibDocument, readBoolean } from './document.ts';
 import { parseXml } from './parse-xml.ts';
 import { readConstraints, unknownReferences } from './read-constraints.ts';
-import { readNodes } from './read-nodes.ts';
+import { readMembers } from './read-members.ts';
 import { readConditionalOnFail, readSettings } from './read-operations.ts';
 import { readOptions, readWrittenOptions } from './read-options.ts';
 import { readResources } from './read-resources.ts';
@@ -74,7 +74,7 @@ function modelOf(document: CibDocument, nowMs: number, timeZone: string | undefi
   const { root } = document;
   const written = readWrittenOptions(document);
   const options = readOptions(written);
-  const nodes = readNodes(document, options);
+  const nodes = readMembers(document, options);
   const { resources, defaults, conditionalDefaults } = readResources(document, written);
   const configuration = childOf(root, 'configuration');
   // Constraints on an omitted bundle stay in the model, so that the import can report that it drops them.

@@ -12,7 +12,8 @@ const STATUS = new Map<string, RecordStatus>(
     '1': 'cancelled',
     '2': 'timed-out',
     '3': 'not-supported',
-    '4': 'error',
+    // Older versions give this status to every exit code but 0, so only the exit code says whether it is a failure.
+    '4': 'done',
     '5': 'hard-error',
     '6': 'fatal-error',
     '7': 'not-installed',
@@ -67,7 +68,8 @@ function readRecord(element: XmlElement): OperationRecord {
   const lastChangeMs = seconds(attributes['last-rc-change'] ?? attributes.last_rc_change);
   const record: Unfinished<OperationRecord> = {
     id: attributes.id ?? '',
-    operation: attributes.operation ?? '',
+    // `asyncmon` is a failure that was reported from outside, with `crm_resource --fail`.
+    operation: attributes.operation === 'asyncmon' ? 'monitor' : (attributes.operation ?? ''),
     intervalMs: Number.parseInt(attributes.interval ?? '0', 10) || 0,
     callId: Number.parseInt(attributes['call-id'] ?? '-1', 10),
     status: STATUS.get(attributes['op-status'] ?? '0') ?? 'done',

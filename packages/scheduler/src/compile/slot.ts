@@ -10,6 +10,8 @@ export interface Slot {
   readonly primitive: PrimitiveModel;
   /** The meta attributes that are in effect now. Agents receive them. */
   readonly meta: MetaAttributes;
+  /** The ID of the outermost group or clone that contains the primitive, or its own ID. */
+  readonly top: string;
   /** The ID of the group that the primitive is a member of, without an instance number. */
   readonly group: string | null;
   readonly instance: { readonly clone: CloneSettings; readonly number: number } | null;
@@ -19,6 +21,16 @@ export interface Slot {
   readonly ignoresLostNodes: boolean;
   /** `maintenance` also ends the monitors. */
   readonly control: 'managed' | 'unmanaged' | 'maintenance';
+  /** The highest role that `target-role` allows, or `null` if it sets no limit. */
+  readonly targetRole: 'Stopped' | 'Unpromoted' | null;
+  readonly priority: number;
+  /** A score. */
+  readonly stickiness: number;
+  readonly isCritical: boolean;
+  /** The fail count that bans the slot from a node. `Infinity` if no count does. */
+  readonly migrationThreshold: number;
+  /** 0 if failures never expire. */
+  readonly failureTimeoutMs: number;
   readonly multipleActive: 'stop-start' | 'stop-unexpected' | 'stop-only' | 'block';
   readonly allowsLiveMigration: boolean;
   readonly utilization: ReadonlyMap<string, number>;
@@ -31,7 +43,13 @@ export interface Slot {
 /** The settings of a clone. All its slots share one object. */
 export interface CloneSettings {
   readonly id: string;
+  /** The most instances in the cluster. Each has a slot for every primitive; any further slots are removed ones. */
+  readonly instances: number;
+  readonly perNode: number;
   readonly isPromotable: boolean;
+  /** The most promoted instances in the cluster. 0 unless the clone is promotable. */
+  readonly promoted: number;
+  readonly promotedPerNode: number;
   /** False if the instances are interchangeable. A node's history then has one entry for all of them. */
   readonly isUnique: boolean;
   readonly isOrdered: boolean;

@@ -1,15 +1,10 @@
-/**
- * Describes each candidate node for running or promoting a resource: its total score and the contributions to that
- * score.
- */
-import { t } from '@nyx/foundation';
+/** Describes each node in the comparison for running or promoting a resource: its bans, its scores, and why it lost. */
 import { addScores, INFINITY } from '../model/score.ts';
-import type { Candidate, ResourceAssignment, ScoreContribution } from '../plan/schedule.ts';
-import { stripInstance } from '../state/names.ts';
-import { isDependentBanned } from './diagnosis/places.ts';
-import type { PlanIndex } from './diagnosis/plan-index.ts';
+import type { Candidate } from '../plan/comparison.ts';
+import type { ResourceAssignment } from '../plan/schedule.ts';
+import { lostByWords } from './diagnosis/ranking.ts';
 import type { CandidateReasons, MemberReasons, ScorePart } from './reasons.ts';
-import { contributionWords } from './words.ts';
+import { banWords, preferenceWords } from './words.ts';
 
 const RANKS = { chosen: 3, possible: 2, forbidden: 1, unavailable: 0 } as const;
 
@@ -19,52 +14,42 @@ const bestFirst = (candidates: readonly CandidateReasons[]): readonly CandidateR
       RANKS[right.verdict] - RANKS[left.verdict] || right.score - left.score || (left.node < right.node ? -1 : 1),
   );
 
-/** Sums the score contributions that have the same description. */
-function partsOf(contributions: readonly ScoreContribution[], words = contributionWords): readonly ScorePart[] {
+/** Operators know a ban as the score `-INFINITY`, so it is shown as one. */
+export const shownScore = ({ bans, score }: Candidate): number => (bans.length > 0 ? -INFINITY : score);
+
+/** Sums the parts that have the same description. */
+function partsOf({ bans, preferences }: Candidate): readonly ScorePart[] {
   const parts = new Map<string, ScorePart>();
-  for (const part of contributions) {
-    const sentence = words(part);
-    const score = addScores(parts.get(sentence)?.score ?? 0, part.score);
-    parts.set(sentence, { kind: part.kind, source: part.source, score, sentence });
-  }
+  const add = ({ kind, source }: Pick<ScorePart, 'kind' | 'source'>, score: number, sentence: string): void => {
+    parts.set(sentence, { kind, source, score: addScores(parts.get(sentence)?.score ?? 0, score), sentence });
+  };
+  for (const ban of bans) add(ban, -INFINITY, banWords(ban));
+  for (const preference of preferences) add(preference, preference.score, preferenceWords(preference));
   return [...parts.values()];
+}
+
+function described(candidate: Candidate, isChosen: boolean): CandidateReasons {
+  const { node, available, bans, lostBy } = candidate;
+  const refusal = available ? 'forbidden' : 'unavailable';
+  const verdict = isChosen ? 'chosen' : bans.length > 0 ? refusal : 'possible';
+  const lostBecause = verdict === 'possible' && lostBy && lostBy.criterion !== 'score' ? lostByWords(lostBy) : null;
+  return { node, verdict, score: shownScore(candidate), parts: partsOf(candidate), lostBecause };
 }
 
 /** Describes one primitive or clone instance with all its candidate nodes, best first. */
 export function memberReasons(member: ResourceAssignment): MemberReasons {
   const { resource, currentRole, currentNodes, nextRole, nextNode, managed } = member;
-  const candidates = bestFirst(member.candidates.map((candidate) => standing(candidate, nextNode)));
+  const candidates = bestFirst(member.candidates.map((each) => described(each, each.node === nextNode)));
   return { resource, currentRole, currentNodes, nextRole, nextNode, managed, candidates };
 }
 
-function standing({ node, score, contributions, available }: Candidate, chosen: string | null): CandidateReasons {
-  const possible = score < 0 ? 'forbidden' : 'possible';
-  const verdict = node === chosen ? 'chosen' : available ? possible : 'unavailable';
-  return { node, verdict, score, parts: partsOf(contributions) };
-}
-
 /** Returns the promotion candidates of a promotable clone, best first. Empty for other resources. */
-export function promotionReasons(
-  lookup: PlanIndex,
-  members: readonly ResourceAssignment[],
-): readonly CandidateReasons[] {
-  const seen = new Set<string>();
-  const words = (part: ScoreContribution): string => {
-    if (isDependentBanned(lookup, part)) return t`${stripInstance(part.source)} cannot run there`;
-    return part.source.startsWith('#') ? t`colocated resources` : contributionWords(part);
-  };
-  return bestFirst(
-    members.flatMap(({ promotion, nextRole }) => {
-      if (!promotion || seen.has(promotion.node)) return [];
-      seen.add(promotion.node);
-      const { node } = promotion;
-      const contributions = promotion.contributions.map((part) =>
-        isDependentBanned(lookup, part) ? { ...part, score: -INFINITY } : part,
-      );
-      const isRefused = contributions.some(({ score }) => score <= -INFINITY);
-      const score = isRefused ? -INFINITY : promotion.score;
-      const verdict = nextRole === 'Promoted' ? 'chosen' : score < 0 ? 'forbidden' : 'possible';
-      return [{ node, verdict, score, parts: partsOf(contributions, words) } as const];
-    }),
-  );
+export function promotionReasons(members: readonly ResourceAssignment[]): readonly CandidateReasons[] {
+  const byNode = new Map<string, CandidateReasons>();
+  for (const { promotion, nextRole } of members) {
+    const isChosen = nextRole === 'Promoted';
+    if (promotion && (isChosen || !byNode.has(promotion.node)))
+      byNode.set(promotion.node, described(promotion, isChosen));
+  }
+  return bestFirst([...byNode.values()]);
 }

@@ -7,9 +7,10 @@ import { joinClauses, listed, t } from '@nyx/foundation';
 import { resultWords } from '../history/result-words.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import { formatScore } from '../model/score.ts';
-import type { ResourceAssignment, Schedule, ScoreContribution } from '../plan/schedule.ts';
+import type { PresentFailure } from '../observe/resource-activity.ts';
+import type { Preference } from '../plan/comparison.ts';
+import type { ResourceAssignment, Schedule } from '../plan/schedule.ts';
 import { assignmentsOf, entriesNaming } from '../replay/lookups.ts';
-import type { PresentFailure } from '../replay/resource-activity.ts';
 import { stripInstance } from '../state/names.ts';
 import { type Cause, causesToReasons } from './diagnosis/cause.ts';
 import { whyChanged } from './diagnosis/changes.ts';
@@ -19,7 +20,7 @@ import { PlanIndex } from './diagnosis/plan-index.ts';
 import { plannedNodes } from './diagnosis/root-causes.ts';
 import { whyUnmanaged } from './diagnosis/unmanaged.ts';
 import { lineageOf } from './members.ts';
-import { contributionWords, operationWords } from './words.ts';
+import { operationWords, preferenceWords } from './words.ts';
 
 /**
  * Explains why the plan assigns the primitive or instance to its node, or to no node. The ID of a cloned primitive
@@ -37,10 +38,11 @@ export function placementWords(model: ClusterModel, plan: Schedule, resource: st
   if (awaitsQuorum(model, plan, assignment)) return noQuorum();
   const held = heldBackWords(model, plan, [assignment], resource) ?? changeWords(model, plan, resource, nextNode);
   if (held !== null) return held;
+  const own = lineageOf(model, resource).map(({ id }) => id);
   const chosen = candidates.find(({ node }) => node === nextNode);
-  const parts = (chosen?.contributions ?? [])
-    .filter(({ score }) => score !== 0)
-    .map((contribution) => scoreWords(nextNode, contribution));
+  const parts = (chosen?.preferences ?? [])
+    .filter((each) => each.score !== 0 && own.includes(each.resource))
+    .map((preference) => scoreWords(nextNode, preference));
   return parts.length === 0 ? t`the resource is assigned to ${nextNode}` : joinClauses(parts);
 }
 
@@ -56,11 +58,11 @@ function changeWords(model: ClusterModel, plan: Schedule, resource: string, node
     : t`the resource will be restarted on ${node}`;
 }
 
-function scoreWords(node: string, part: ScoreContribution): string {
+function scoreWords(node: string, part: Preference): string {
   const score = formatScore(part.score);
   return part.kind === 'stickiness'
     ? t`the resource is already running on ${node} (stickiness ${score})`
-    : t`${node} gets a score of ${score} (${contributionWords(part)})`;
+    : t`${node} gets a score of ${score} (${preferenceWords(part)})`;
 }
 
 /**

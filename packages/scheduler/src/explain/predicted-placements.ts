@@ -1,8 +1,8 @@
 /** Predicts where each resource runs once the cluster has settled, and whether its clients notice the way there. */
 import type { ClusterModel } from '../model/cluster-model.ts';
 import { configuredTree } from '../model/resource-tree.ts';
+import { resourceActivity } from '../observe/resource-activity.ts';
 import type { ActionKind } from '../plan/schedule.ts';
-import { resourceActivity } from '../replay/resource-activity.ts';
 import { type Settled, settle } from '../simulate/settle.ts';
 import { stripInstance } from '../state/names.ts';
 

@@ -2,7 +2,8 @@
  * The result types of `why`, `why-not` and `what-if`. They are plain data for display and serialization. Sentences use
  * the configured names and have no final period.
  */
-import type { ActionKind, AssignedRole, ScoreContribution, SummaryEntry } from '../plan/schedule.ts';
+import type { Ban, Preference } from '../plan/comparison.ts';
+import type { ActionKind, AssignedRole, SummaryEntry } from '../plan/schedule.ts';
 import type { PredictedPlacement } from './predicted-placements.ts';
 
 /** An entry of a plan's summary, with its reason in words. */
@@ -10,8 +11,11 @@ export interface DescribedEntry extends Omit<SummaryEntry, 'reason'> {
   readonly reason: string | null;
 }
 
-/** One contribution to a score, with its description. */
-export interface ScorePart extends Omit<ScoreContribution, 'reason'> {
+/** A preference, or a ban with the score -INFINITY, and its description. */
+export interface ScorePart {
+  readonly kind: Ban['kind'] | Preference['kind'];
+  readonly source: string;
+  readonly score: number;
   readonly sentence: string;
 }
 
@@ -23,6 +27,8 @@ export interface CandidateReasons {
   /** The sum of the contributions. It saturates at INFINITY, and -INFINITY overrides everything else. */
   readonly score: number;
   readonly parts: readonly ScorePart[];
+  /** Why a `possible` node was not chosen. `null` if its lower score says it, and for other nodes. */
+  readonly lostBecause: string | null;
 }
 
 /** The current node, assigned node and candidate nodes of one primitive or instance (`id:N`). */

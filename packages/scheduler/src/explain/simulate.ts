@@ -12,6 +12,7 @@ import { hasWork, settle } from '../simulate/settle.ts';
 import type { ClusterStatus } from '../status/cluster-status.ts';
 import { describeStatus } from '../status/describe-status.ts';
 import { assume } from './assumption.ts';
+import { shownScore } from './candidates.ts';
 import { ineffectiveConstraints } from './diagnosis/ineffective-constraints.ts';
 import { PlanIndex } from './diagnosis/plan-index.ts';
 import { readOperationResult } from './operation-result.ts';
@@ -116,7 +117,7 @@ function transition(plan: Schedule, executions: readonly Execution[] | null): Si
       : plan.graph.actions.map((action) => simulated(action, 'planned')),
     edges: plan.graph.edges,
     scores: plan.assignment.resources.flatMap(({ resource, candidates }) =>
-      candidates.map(({ node, score }) => ({ resource, node, score })),
+      candidates.map((candidate) => ({ resource, node: candidate.node, score: shownScore(candidate) })),
     ),
   };
 }

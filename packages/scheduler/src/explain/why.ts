@@ -2,7 +2,7 @@
  * Implements `why` and `why-not`. The answer points the operator to the root cause, and gives no reasons if the
  * resource is healthy.
  *
- * Reasons are derived from the plan, which records every contribution to each score.
+ * Reasons are derived from the plan, which keeps the comparison that the placement made.
  */
 
 import { NyxError, t } from '@nyx/foundation';
@@ -69,7 +69,7 @@ function explained(
     suggestion: remedyOf(causes),
     decidedByScore,
     members: members.map(memberReasons),
-    promotions: promotionReasons(lookup, members),
+    promotions: promotionReasons(members),
   };
 }
 

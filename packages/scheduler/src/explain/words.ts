@@ -1,8 +1,9 @@
 /** Formats parts of a plan as text for operators. */
 
-import { formatDuration, listed, listedInFull, t, translated } from '@nyx/foundation';
+import { formatDuration, listedInFull, t, translated } from '@nyx/foundation';
 import type { PlainReasonCode, PlanReason } from '../model/plan-reason.ts';
-import type { GraphAction, ResourceAssignment, Schedule, ScoreContribution, SummaryEntry } from '../plan/schedule.ts';
+import type { Ban, Preference } from '../plan/comparison.ts';
+import type { GraphAction, ResourceAssignment, Schedule, SummaryEntry } from '../plan/schedule.ts';
 import { calendarFields } from '../rules/calendar.ts';
 import { isKnownTimeZone, type TimeZone, utcOffsetMs } from '../rules/time-zone.ts';
 import { stripInstance } from '../state/names.ts';
@@ -56,45 +57,46 @@ const OPERATIONS = new Map(
 /** Names an operation. Unlisted names, such as `migrate_to`, are the same in every language. */
 export const operationWords = (operation: string): string => OPERATIONS.get(operation)?.() ?? operation;
 
-/** Describes one contribution to a score. */
-export function contributionWords({ kind, source, score, reason }: ScoreContribution): string {
+/** Names the origin of a score. */
+export function preferenceWords({ kind, resource, node, source, reason }: Preference): string {
   switch (kind) {
     case 'location':
+    case 'colocation':
       return reason ? reasonWords(reason) : t`constraint ${source}`;
     case 'node-score':
-      return t`the node score of ${source}`;
+      return t`the node score of ${node}`;
     case 'stickiness':
-      return t`it is active there (stickiness)`;
-    case 'colocation':
-      return source.startsWith('#') ? t`the members of its group` : t`constraint ${source}`;
-    case 'failures':
-      return reason
-        ? t`a failure bans the resource from that node (${reasonWords(reason)})`
-        : t`the resource failed on that node too many times (${source})`;
+      return t`stickiness`;
     case 'health':
       return t`node health (node-health-strategy ${source})`;
-    case 'fabric-fenced':
-      return t`the node is fabric-fenced (${source})`;
-    case 'utilization':
-      return t`node capacity`;
     case 'promotion':
-      return source === '' ? t`no promotion score was set` : t`promotion score of ${source.replace(/^master-/, '')}`;
-    case 'interleave':
-      return t`the clone that must start first does not run on that node (constraint ${source})`;
-    case 'clone-limit':
-      return score < 0
-        ? t`${source} already has its maximum number of instances on that node`
-        : t`an instance of ${source}`;
-    case 'target-role':
-      return t`the resource is set to be stopped (${source})`;
-    case 'quorum':
-      return t`there is no quorum (${source})`;
-    case 'asymmetric':
-      return t`no constraint allows the resource on that node`;
-    default:
-      return reason ? reasonWords(reason) : source;
+      return t`promotion score of ${resource}`;
   }
 }
+
+const BANS: Readonly<Record<Ban['kind'], (source: string) => string>> = {
+  unavailable: () => t`the node is unavailable`,
+  'target-role': (role) => t`the target role is ${role}`,
+  unmanaged: (slot) => t`${stripInstance(slot)} is unmanaged`,
+  failures: () => t`a failure`,
+  location: (id) => t`constraint ${id}`,
+  discovery: () => t`discovery is exclusive to other nodes`,
+  'opt-in': () => t`no constraint allows the resource on that node`,
+  health: (strategy) => t`node health (node-health-strategy ${strategy})`,
+  'fabric-fenced': (error) => t`the node is fabric-fenced (${error})`,
+  'negative-total': (total) => t`the total score is negative (${total})`,
+  'no-promotion-score': () => t`no promotion score was set`,
+  'role-in-doubt': (slot) => t`${stripInstance(slot)} may still be promoted on another node`,
+  colocation: (id) => t`constraint ${id}`,
+  interleave: (id) => t`the clone that must start first does not run on that node (constraint ${id})`,
+  instance: (clone) => t`${clone} does not run on that node`,
+  group: (slot) => t`${stripInstance(slot)} does not run on that node`,
+  'clone-limit': (clone) => t`${clone} already has its maximum number of instances on that node`,
+  utilization: () => t`node capacity`,
+};
+
+/** Names the origin of a ban. */
+export const banWords = ({ kind, source, reason }: Ban): string => (reason ? reasonWords(reason) : BANS[kind](source));
 
 type Place = { readonly role: string; readonly nodes: readonly string[] };
 
@@ -248,8 +250,6 @@ export function reasonWords(reason: PlanReason): string {
       return t`launch failure of ${reason.resource}`;
     case 'unfit':
       return t`${reason.node} is unfit`;
-    case 'promoted-together':
-      return t`a service needs ${listed(reason.resources)} promoted on one node, and ${reason.node} suits them best`;
     case 'clients-reach':
       return t`clients reach ${reason.resource} on ${reason.node}`;
     case 'stated':

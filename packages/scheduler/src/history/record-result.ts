@@ -11,7 +11,7 @@ import type { FailCount, OperationRecord, ResourceHistory } from '../model/histo
 import { ON_FAIL_POLICIES } from '../model/on-fail.ts';
 import type { OperationModel, ResourceAgent } from '../model/resource.ts';
 import { addScores, INFINITY } from '../model/score.ts';
-import { changesResource, judgeResult } from './result.ts';
+import { changesResource, judgeResult } from './result-meaning.ts';
 
 /** The operation history and fail counts, as contained in every cluster model. */
 export interface OperationHistory {
@@ -116,7 +116,7 @@ const KEPT_FAILURE = '_last_failure_0';
  * True for Pacemaker's `_last_failure_0` record, a copy of the last failure that later one-time operations do not
  * replace.
  */
-const isKeptFailure = (record: OperationRecord): boolean => record.id.endsWith(KEPT_FAILURE);
+export const isKeptFailure = (record: OperationRecord): boolean => record.id.endsWith(KEPT_FAILURE);
 
 /** True for Pacemaker's `_last_0` record, which holds the latest one-time operation. */
 const isLatestOneOff = (record: OperationRecord): boolean => record.id.endsWith('_last_0');

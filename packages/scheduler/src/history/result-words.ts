@@ -1,7 +1,7 @@
 /** Describes the unexpected result of an operation to the operator. */
 import { inEnglish, t, toEnglish, translated } from '@nyx/foundation';
 import type { OperationRecord } from '../model/history.ts';
-import { OCF } from './result.ts';
+import { OCF } from './result-meaning.ts';
 
 const STATUS_WORDS: Readonly<Record<string, () => string>> = {
   'timed-out': () => t`timed out`,

@@ -1,12 +1,12 @@
 /**
  * Checks whether the history of a resource on a node confirms that it is stopped.
  *
- * It is stricter than `replay/resource-activity.ts`, where the configuration can make a failure ignored or expired. Only a
+ * It is stricter than `observe/resource-activity.ts`, where the configuration can make a failure ignored or expired. Only a
  * successful stop, or a probe that found the resource inactive, counts as confirmation. A recurring monitor that
  * returns "not running" is not enough, because parts of the resource may remain active until it is stopped.
  */
 import type { OperationRecord } from '../model/history.ts';
-import { changesResource, isProbe, judgeResult, OCF, plainExitCode, sortRecords } from './result.ts';
+import { changesResource, isProbe, judgeResult, OCF, plainExitCode, sortRecords } from './result-meaning.ts';
 
 /**
  * Returns the latest record that gives information about the resource's state. Skips `role=Stopped` monitors that found

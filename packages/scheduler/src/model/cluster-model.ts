@@ -87,11 +87,6 @@ export interface ClusterModel {
    */
   readonly conditionalOnFail?: readonly ConditionalOnFail[];
   readonly constraints: ConstraintsModel;
-  /**
-   * Sets of promotable clones with one promoted instance each. In this order, each set is promoted on one node if that lets
-   * more resources run and stops none. Pacemaker has no such rule.
-   */
-  readonly promotedTogether?: readonly (readonly string[])[];
   /** References in constraints to resources that do not exist. Used only for warnings, not for scheduling. */
   readonly unknownReferences?: readonly UnknownReference[];
   /**
@@ -109,8 +104,6 @@ export interface ClusterModel {
   readonly isObserved?: boolean;
   /** The primitives whose service is tried again at `atMs`, despite its failures. Used only for explanations. */
   readonly retries?: readonly { readonly resource: string; readonly atMs: number }[];
-  /** Every resource has a stickiness of at least 1, so none moves only to even out the nodes. Not in a CIB. */
-  readonly isBalancingPaused?: boolean;
   /** The primitives that are never tried again despite their failures. Used only for explanations. */
   readonly withoutRetry?: readonly string[];
   readonly history: readonly ResourceHistory[];
@@ -120,8 +113,8 @@ export interface ClusterModel {
    */
   readonly suspected?: readonly { readonly resource: string; readonly node: string }[];
   /**
-   * The resources that earlier plans of the current transition have stopped. Each keeps its stickiness to that node and
-   * its rank among the resources, so that a restart or a move keeps its target between its stop and its start.
+   * The resources that earlier plans of the current transition have stopped. Each still counts as being on that
+   * node, so that a restart or a move keeps its target between its stop and its start.
    */
   readonly justStopped?: readonly { readonly resource: string; readonly node: string }[];
   /** Instances whose node cannot launch their agent, named as in the operation history. No order waits for them. */

@@ -15,10 +15,6 @@ export const GENERATED = {
     id: `clients reach ${resource} on ${node}`,
     origin: { code: 'clients-reach', resource, node },
   }),
-  promotedTogether: (resources: readonly string[], node: string): Identity => ({
-    id: `common node of ${resources.join(' ')}`,
-    origin: { code: 'promoted-together', resources, node },
-  }),
   unusableReplica: (resource: string, text: string): Identity => ({
     id: `unusable replica of ${resource}`,
     origin: { code: 'stated', text },

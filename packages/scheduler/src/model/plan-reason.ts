@@ -19,7 +19,6 @@ export type PlanReason =
   /** Too few of the alternatives that an order constraint names can run. */
   | { readonly code: 'too-few'; readonly constraint: string }
   | { readonly code: 'clients-reach'; readonly resource: string; readonly node: string }
-  | { readonly code: 'promoted-together'; readonly resources: readonly string[]; readonly node: string }
   /** An operation of `resource` forces or blocks this action. */
   | { readonly code: 'required' | 'unrunnable'; readonly resource: string; readonly task: string }
   | { readonly code: 'stopped-by-failure'; readonly resource: string; readonly task: string }

@@ -1,5 +1,6 @@
 /** What the nodes' reports say about the cluster at this moment. It contains no decision about where anything should run. */
 
+import type { Slot } from '../compile/slot.ts';
 import type { OperationRecord } from '../model/history.ts';
 import type { PlanReason } from '../model/plan-reason.ts';
 import type { ResourceAgent } from '../model/resource.ts';
@@ -14,6 +15,8 @@ export interface Observation {
   readonly slots: ReadonlyMap<string, ObservedSlot>;
   /** The failures that no longer count. The other fields already disregard them. */
   readonly obsoleteFailures: readonly ObsoleteFailure[];
+  /** When the observation changes without any news, for example because a failure expires. `null` if never. */
+  readonly recheckAtMs: number | null;
 }
 
 export interface ObservedNode {
@@ -31,6 +34,8 @@ export interface ObservedNode {
   readonly fencing: { readonly reason: PlanReason; readonly isPossible: boolean } | null;
   /** True if resources may be placed on the node. */
   readonly isAvailable: boolean;
+  /** `on-fail` if only a failure with `on-fail: standby` has put the node in standby. */
+  readonly standby: 'requested' | 'on-fail' | null;
   readonly isShuttingDown: boolean;
   readonly isInMaintenance: boolean;
   readonly attributes: ReadonlyMap<string, string>;
@@ -46,9 +51,36 @@ export interface ObservedSlot {
    * the node's entry, but only one of them has its `definition` and `monitors`.
    */
   readonly records: ReadonlyMap<string, NodeRecords>;
-  /** True if a failure, or `multiple-active: block`, forbids every step until an operator has cleaned it up. */
+  /**
+   * The slot's own `control`, unless its situation takes it out of the cluster's hands: it is pinned, or it is
+   * active on a node in maintenance mode, or nothing can fence. A slot that is blocked, or not `managed`, stays as it is.
+   */
+  readonly control: Slot['control'];
+  /** True if a failure or `multiple-active: block` forbids every step until an operator has cleaned up. */
   readonly isBlocked: boolean;
   readonly migration: Migration | null;
+  /** Where failures forbid the slot. The instances of an anonymous clone share them. */
+  readonly bans: readonly FailureBan[];
+  /** The promotion scores that the agent has set, by node. Empty unless the clone is promotable. */
+  readonly promotionScores: ReadonlyMap<string, number>;
+}
+
+/**
+ * - `threshold`: the fail count on the node has reached `migration-threshold`.
+ * - `hard-error`: the agent has reported that it cannot work on the node.
+ * - `failed-promotion`: a promotion on the node has failed, and the instance has not been recovered yet.
+ * - `on-fail-stop`: an operation with `on-fail: stop` has failed, on any node.
+ * - `stop-only`: the slot is multiple-active, with `multiple-active: stop-only`.
+ */
+export type BanCause = 'threshold' | 'hard-error' | 'failed-promotion' | 'on-fail-stop' | 'stop-only';
+
+export interface FailureBan {
+  /** `null` for all nodes. */
+  readonly node: string | null;
+  /** `Promoted` if the slot may still run unpromoted. */
+  readonly role: 'Promoted' | null;
+  readonly cause: BanCause;
+  readonly reason: PlanReason;
 }
 
 /** A slot on one node where it is not known to be stopped. */
@@ -61,6 +93,11 @@ export interface Copy {
   readonly hasFailedStop: boolean;
   /** True if a demotion has failed. The copy may still be promoted, and only its stop ends that. */
   readonly hasFailedDemotion: boolean;
+  /**
+   * True if the copy may be promoted, but is not known to work in that role: it has failed so, or a promotion or demotion
+   * has failed. While it is blocked or not `managed`, it forbids new promotions in its clone, but displaces no confirmed primary.
+   */
+  readonly isRoleInDoubt: boolean;
 }
 
 export interface NodeRecords {

@@ -5,55 +5,9 @@
 
 import type { InFlightAction, ParameterDigests } from '../model/history.ts';
 import type { PlanReason } from '../model/plan-reason.ts';
+import type { Candidate } from './comparison.ts';
 
 export type AssignedRole = 'Stopped' | 'Started' | 'Unpromoted' | 'Promoted';
-
-/** One contribution to a score, labeled with its origin. */
-export interface ScoreContribution {
-  readonly kind:
-    | 'location'
-    | 'node-score'
-    | 'stickiness'
-    | 'colocation'
-    | 'failures'
-    | 'health'
-    | 'fabric-fenced'
-    | 'utilization'
-    | 'promotion'
-    | 'clone-limit'
-    | 'interleave'
-    | 'target-role'
-    | 'quorum'
-    | 'asymmetric'
-    | 'other';
-  /** The origin of the contribution under its configured name: a constraint ID, a resource ID or an option. */
-  readonly source: string;
-  /** Present if the source is not a setting that an operator would recognize. */
-  readonly reason?: PlanReason;
-  readonly score: number;
-}
-
-/** A node that was considered for a resource. */
-export interface Candidate {
-  readonly node: string;
-  /** The sum of the contributions, saturating at either infinity. */
-  readonly score: number;
-  readonly contributions: readonly ScoreContribution[];
-  /** True if the node can currently run resources. */
-  readonly available: boolean;
-}
-
-/** The promotion score of a clone instance on its assigned node, and the contributions to that score. */
-export interface Promotion {
-  readonly node: string;
-  /** The instances with the highest scores are promoted. An instance with a negative score is never promoted. */
-  readonly score: number;
-  /**
-   * The contributions to the promotion score. One of kind `promotion` with an empty source means that the node has no
-   * promotion score attribute.
-   */
-  readonly contributions: readonly ScoreContribution[];
-}
 
 /** The current and assigned node and role of one primitive or clone instance (`id:N`). */
 export interface ResourceAssignment {
@@ -66,12 +20,10 @@ export interface ResourceAssignment {
   readonly currentNodes: readonly string[];
   readonly nextRole: AssignedRole;
   readonly nextNode: string | null;
+  /** The comparison of all nodes, in the order of their names. Empty for a removed resource. */
   readonly candidates: readonly Candidate[];
-  /**
-   * The instance's promotion score. `null` unless the resource is an instance of a promotable clone and is assigned to
-   * a node.
-   */
-  readonly promotion: Promotion | null;
+  /** How the assigned node fared in the comparison for the promotion. `null` unless the resource is a placed, promotable instance. */
+  readonly promotion: Candidate | null;
 }
 
 /** The assignment of every primitive, in configuration order. */

@@ -4,14 +4,14 @@
  */
 
 export { forgetFailures, isRepeated, recordResult } from '../history/record-result.ts';
-export { changesResource, judgeResult, OCF, plainExitCode } from '../history/result.ts';
+export { changesResource, isHardError, judgeResult, OCF, plainExitCode } from '../history/result-meaning.ts';
 export { resultWords } from '../history/result-words.ts';
 export { hasSurelyStopped } from '../history/surely-stopped.ts';
 export { GENERATED } from '../model/generated-constraints.ts';
 export { ON_FAIL_POLICIES } from '../model/on-fail.ts';
 export { DEFAULT_OPTIONS } from '../model/options.ts';
 export { INFINITY } from '../model/score.ts';
+export { resourceActivity } from '../observe/resource-activity.ts';
 export { calendarFields, parseMoment } from '../rules/calendar.ts';
 export { holds } from '../rules/evaluate.ts';
 export { assignmentsOf } from './lookups.ts';
-export { resourceActivity } from './resource-activity.ts';

@@ -130,9 +130,7 @@ function neededByUnmanaged(facts: Facts, dependency: Dependency): readonly Stuck
         .filter(({ copy }) => copy.recovery === null)
         .flatMap(({ copy }) => neededBy(facts, { ...dependency, isLocal: true }, copy, reason));
     })
-    .filter(
-      ({ state, copy }) => state.slot.control === 'managed' && state.copies.length === 1 && copy.recovery === null,
-    );
+    .filter(({ state, copy }) => state.control === 'managed' && state.copies.length === 1 && copy.recovery === null);
 }
 
 /** True if neither the placement nor the slot's own state takes the copy out of the role. */

@@ -1,7 +1,7 @@
 /** Starts and cancels recurring monitors, so that each node watches the role that a slot has there at the end of the plan. */
 
 import type { Slot } from '../compile/slot.ts';
-import { OCF } from '../history/result.ts';
+import { OCF } from '../history/result-meaning.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { OperationRecord } from '../model/history.ts';
 import type { OperationModel, Role } from '../model/resource.ts';
@@ -48,14 +48,14 @@ function monitorsOn({ model }: Situation, instances: readonly SlotPlan[], node: 
   const { name, attributes } = node;
   const occupant = instances.find(({ outcome }) => outcome.some((each) => each.node === name));
   const monitored = instances.find(({ state }) => state.records.get(name)?.monitors.length);
-  const { slot, inFlight } = (occupant ?? monitored ?? (instances[0] as SlotPlan)).state;
+  const { slot, control, inFlight } = (occupant ?? monitored ?? (instances[0] as SlotPlan)).state;
   const final = occupant?.outcome.find((each) => each.node === name);
   const role = final?.role ?? 'Stopped';
   const wanted = wantedMonitors(slot, role, node);
   if (wanted.length === 0 && !monitored) return [];
   // A failure that the plan does not recover stays visible. A new monitor would replace its record.
   const isFailed = final?.isHealthy === false;
-  if (isFailed && (slot.control === 'managed' || (monitored && wanted.length > 0))) return [];
+  if (isFailed && (control === 'managed' || (monitored && wanted.length > 0))) return [];
 
   const running = monitored?.state.records.get(name)?.monitors ?? [];
   // A change ends the monitors on its node.

@@ -1,6 +1,7 @@
 /** The steps of nodes, and what waits for them: fencing, unfencing and shutdown. Also the waits for free capacity. */
 
 import { neighbors } from '../compile/relations.ts';
+import { isFenceDevice } from '../compile/settings.ts';
 import type { Slot } from '../compile/slot.ts';
 import type { PlanReason } from '../model/plan-reason.ts';
 import type { ObservedNode } from '../observe/observation.ts';
@@ -28,7 +29,7 @@ export function nodeSteps(ordering: Ordering): readonly Step[] {
   if (!model.options.concurrentFencing)
     for (const [first, then] of neighbors(others)) waits.add('precedence', [first], [then]);
   const concerned = ordering.slots.some(needsUnfencing)
-    ? plans.filter(({ state: { slot } }) => needsUnfencing(slot) || isFenceDevice(slot))
+    ? plans.filter(({ state: { slot } }) => needsUnfencing(slot) || isFenceDevice(slot.primitive))
     : [];
   return [...fencings, ...nodes.flatMap((node) => unfencingOf(ordering, concerned, node)), ...shutdowns];
 }
@@ -81,11 +82,9 @@ function orderAfterFencing(
 }
 
 /** A CIB has its fence devices among the resources. They work only on a node that is unfenced, if any slot needs that. */
-const isFenceDevice = ({ primitive }: Slot): boolean => primitive.agent.class === 'stonith';
-
 const needsUnfencing = (slot: Slot): boolean =>
   slot.requires === 'unfencing' ||
-  (isFenceDevice(slot) && [slot.meta.provides, slot.meta.requires].includes('unfencing'));
+  (isFenceDevice(slot.primitive) && [slot.meta.provides, slot.meta.requires].includes('unfencing'));
 
 /**
  * A node that has never been unfenced is unfenced if it probes or runs a slot that needs that. It is unfenced again if
@@ -99,7 +98,7 @@ function unfencingOf(ordering: Ordering, concerned: readonly SlotPlan[], node: O
   const reasonOf = ({ state: { slot }, changes }: SlotPlan): PlanReason | null => {
     if (!nodeModelOf(ordering.model, name)?.unfencedAt) return { code: 'needs-unfencing', resource: slot.id };
     const isChanged = onNode(changes, name).some(({ reason }) => reason?.code === 'parameters-changed');
-    return isFenceDevice(slot) && isChanged ? { code: 'device-changed' } : null;
+    return isFenceDevice(slot.primitive) && isChanged ? { code: 'device-changed' } : null;
   };
   const reason = isInService(node) ? present.map(reasonOf).find(Boolean) : null;
   const steps = fenceStep(ordering, name, 'on', reason ?? null);
@@ -112,7 +111,7 @@ function shutdownOf({ model, waits }: Ordering, plans: readonly SlotPlan[], node
   const { name } = node;
   if (!node.isShuttingDown || !isInService(node)) return [];
   const isLeft = ({ state, outcome }: SlotPlan): boolean =>
-    state.slot.control === 'managed' && onNode(outcome, name).length > 0;
+    state.control === 'managed' && onNode(outcome, name).length > 0;
   if (!node.isInMaintenance && plans.some(isLeft)) return [];
   const shutdown: Step = { kind: 'shutdown', slot: null, node: name, state: 'planned', reason: null };
   const steps = plans.flatMap((plan) => [

@@ -20,8 +20,8 @@ export function notificationsOf({ slots, plans, waits }: Ordering): readonly Slo
   const rounds = notified.flatMap(([, members]) => {
     const all = members.map((slot) => entryOf(plans, slot));
     const changes = all.flatMap((each) => each.changes);
-    let active: readonly Recipient[] = all.flatMap(({ state: { slot, copies } }) =>
-      slot.control === 'managed' ? copies.flatMap(({ node, reach }) => (reach === 'agent' ? { slot, node } : [])) : [],
+    let active: readonly Recipient[] = all.flatMap(({ state: { slot, copies, control } }) =>
+      control === 'managed' ? copies.flatMap(({ node, reach }) => (reach === 'agent' ? { slot, node } : [])) : [],
     );
     return ROLE_CHANGES.flatMap((operation) => {
       const steps = ofKind(changes, operation);

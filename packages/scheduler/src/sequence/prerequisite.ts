@@ -56,14 +56,14 @@ export function prerequisiteStates(plans: SlotPlans, dependency: Dependency): (n
 
 /** The state of an unmanaged member of a group restarts nothing. */
 function managedOrAll(members: readonly SlotPlan[]): readonly SlotPlan[] {
-  const managed = members.filter(({ state }) => state.slot.control === 'managed');
+  const managed = members.filter(({ state }) => state.control === 'managed');
   return managed.length > 0 ? managed : members;
 }
 
 /** A copy is steady if it has the role, no change, and no recovery that the cluster owes it. A live migration is no change. */
 function steadyNodes({ state, changes }: SlotPlan, activation: Activation): readonly string[] {
-  const { copies, isBlocked, slot } = state;
-  const isExempt = isBlocked || slot.control !== 'managed';
+  const { copies, isBlocked, control } = state;
+  const isExempt = isBlocked || control !== 'managed';
   const upsets = ({ kind }: SlotStep): boolean => activation === 'promote' || kind === 'start' || kind === 'stop';
   // The dependents of a multiple-active slot may have used any of its copies.
   if (changes.some((step) => upsets(step) && onNode(copies, step.node).some(({ reach }) => reach !== 'gone')))

@@ -25,7 +25,7 @@ export function sequence(situation: Situation): Pick<Schedule, 'graph' | 'summar
   const uncertain = states.filter(({ copies, probes }) => copies.length + probes.length > 0);
   const mayBeActive = new Set(uncertain.map(({ slot }) => slot));
   const relations = relationsOf(model.constraints, slots, {
-    isManaged: ({ control }) => control === 'managed',
+    isManaged: ({ id }) => situation.observation.slots.get(id)?.control === 'managed',
     mayBeActive: (slot) => mayBeActive.has(slot),
   });
 

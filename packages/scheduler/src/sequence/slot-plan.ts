@@ -31,9 +31,9 @@ export interface FinalCopy {
 }
 
 export function planSlot(state: SlotState, demands: readonly Demand[]): SlotPlan {
-  const { slot, inFlight, copies } = state;
+  const { control, inFlight, copies } = state;
   const own =
-    slot.control === 'managed'
+    control === 'managed'
       ? (byMigration(state, demands) ?? byChanges(state, demands))
       : { outcome: copies.filter(({ reach }) => reach !== 'fencing' && reach !== 'gone').map(unchanged) };
   const { changes = [], migration = [], reloads = [], blocked = [], outcome }: OwnSteps = own;
@@ -64,7 +64,7 @@ const stepOf = ({ slot, inFlight }: SlotState, kind: ActionKind, node: string, r
 
 /** The source of a completed live migration still needs its stop. */
 const cleanupOf = (state: SlotState): readonly SlotStep[] =>
-  state.uncleanedSource !== null && state.slot.control === 'managed' && !state.isBlocked
+  state.uncleanedSource !== null && state.control === 'managed' && !state.isBlocked
     ? [stepOf(state, 'stop', state.uncleanedSource)]
     : [];
 

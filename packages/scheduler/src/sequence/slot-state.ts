@@ -2,7 +2,7 @@
 
 import { assert } from '@nyx/foundation';
 import type { Slot } from '../compile/slot.ts';
-import { OCF } from '../history/result.ts';
+import { OCF } from '../history/result-meaning.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { InFlightAction } from '../model/history.ts';
 import type { Copy, Observation, ObservedNode, ObservedSlot } from '../observe/observation.ts';

@@ -39,7 +39,7 @@ function entriesOf(plan: SlotPlan): readonly SummaryEntry[] {
   const copies = state.copies.map(
     (copy): ReachedCopy => (copy.hasFailedDemotion ? { ...copy, role: 'Unpromoted' } : copy),
   );
-  if (slot.control !== 'managed' || state.isBlocked) return [];
+  if (state.control !== 'managed' || state.isBlocked) return [];
   if (changes.length + migration.length + reloads.length + blocked.length === 0) return [];
   const entry = (verb: SummaryVerb, step: SlotStep, from?: Place, to?: Place): SummaryEntry => {
     // Roles are named only where there is a choice of them.

@@ -1,6 +1,6 @@
 /** Simulates the effect of a single action on the model. */
 import { type EndedOperation, forgetFailures } from '../history/record-result.ts';
-import { judgeResult } from '../history/result.ts';
+import { judgeResult } from '../history/result-meaning.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { NodeModel } from '../model/node.ts';
 import type { GraphAction } from '../plan/schedule.ts';

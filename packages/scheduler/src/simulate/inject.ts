@@ -4,10 +4,10 @@
  */
 
 import { assertNever } from '@nyx/foundation';
+import { cloneSettings } from '../compile/settings.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { NodeModel } from '../model/node.ts';
 import { changeResource } from '../model/resource-tree.ts';
-import { isUniqueClone } from '../replay/build-resources.ts';
 import { stripInstance } from '../state/names.ts';
 import { withoutNodeState } from './forget-node.ts';
 import type { InjectedNodeState, Injection, OperationOutcome } from './injection.ts';
@@ -139,7 +139,7 @@ function expectedExitCode(model: ClusterModel, { resource, operation, intervalMs
 function historyName(model: ClusterModel, id: string, node: string): string {
   const found = findPrimitive(model, id);
   if (!found || (!found.clone && found.primitive.id === id)) return id;
-  if (found.clone && isUniqueClone(found.clone, { ...model.resourceDefaults, ...found.clone.meta })) return id;
+  if (found.clone && cloneSettings(model, found.clone).isUnique) return id;
   const base = stripInstance(id);
   const known = model.history.filter((entry) => entry.node === node && stripInstance(entry.resource) === base);
   const exact = known.find((entry) => entry.resource === id);

@@ -1,12 +1,15 @@
 /** Removes the parameter digests from a model that is passed on to other people. */
+import { attributesOf } from '../compile/node-attributes.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
-import type { OperationRecord, ParameterDigests, ResourceHistory } from '../model/history.ts';
-import { buildCluster } from '../replay/build-cluster.ts';
-import type { Cluster } from '../state/cluster.ts';
+import type { OperationRecord, ResourceHistory } from '../model/history.ts';
+import { primitivesIn } from '../model/resource-tree.ts';
 import { changeSince } from '../state/digests.ts';
+import { stripInstance } from '../state/names.ts';
 
 /** Differs from every real digest. */
 const CHANGED = 'changed';
+
+type Run = Pick<OperationRecord, 'operation' | 'intervalMs' | 'digests'>;
 
 /**
  * Returns a model with the same planned actions, whose history records only whether the parameters of an operation
@@ -14,17 +17,20 @@ const CHANGED = 'changed';
  * password is redacted. A pending reload becomes a restart.
  */
 export function withMaskedDigests(model: ClusterModel): ClusterModel {
-  const cluster = buildCluster(model);
-  return { ...model, history: model.history.map((entry) => maskedHistory(cluster, entry)) };
+  const primitives = new Map(model.resources.flatMap(primitivesIn).map((primitive) => [primitive.id, primitive]));
+  const attributesOn = new Map(model.nodes.map((node) => [node.name, attributesOf(model, node)]));
+  const history = model.history.map((entry) => {
+    const [primitive, attributes] = [primitives.get(stripInstance(entry.resource)), attributesOn.get(entry.node)];
+    return maskedHistory(
+      entry,
+      (run) => !!primitive && !!attributes && changeSince(model, primitive, attributes, run) !== 'none',
+    );
+  });
+  return { ...model, history };
 }
 
-function maskedHistory(cluster: Cluster, entry: ResourceHistory): ResourceHistory {
-  const resource = cluster.byId.get(entry.resource) ?? cluster.byId.get(`${entry.resource}:0`);
-  const node = cluster.nodeByName.get(entry.node);
-  const mask = (record: Parameters<typeof changeSince>[3]): ParameterDigests =>
-    resource?.model && node && changeSince(cluster.model, resource.model, node.attributes, record) !== 'none'
-      ? { all: CHANGED }
-      : {};
+function maskedHistory(entry: ResourceHistory, hasChanged: (run: Run) => boolean): ResourceHistory {
+  const mask = (run: Run) => (hasChanged(run) ? { all: CHANGED } : {});
   const masked = (record: OperationRecord) => (record.digests ? { ...record, digests: mask(record) } : record);
   const { operations, earlierFailures, startDigests } = entry;
   return {

@@ -1,6 +1,6 @@
 /** Records simulated operation results in a model, using the model's own time, and simulates cleanups. */
 import { type EndedOperation, type FailureSelection, forgetFailures, recordResult } from '../history/record-result.ts';
-import { judgeResult } from '../history/result.ts';
+import { judgeResult } from '../history/result-meaning.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { OperationRecord } from '../model/history.ts';
 import { findPrimitive } from './model-names.ts';

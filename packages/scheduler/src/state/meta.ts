@@ -1,8 +1,7 @@
-/** Parses meta attribute strings as booleans, numbers, scores, durations and roles. */
+/** Parses meta attribute strings as booleans, numbers, scores and durations. */
 import type { MetaAttributes } from '../model/resource.ts';
 import { parseScore } from '../model/score.ts';
 import { parseIntervalMs } from '../rules/calendar.ts';
-import { ROLE, type RoleRank } from './cluster.ts';
 
 export function metaFlag(meta: MetaAttributes, name: string, fallback: boolean): boolean {
   const word = meta[name]?.trim().toLowerCase();
@@ -23,16 +22,3 @@ export const metaScore = (meta: MetaAttributes, name: string, fallback: number):
 
 export const metaDurationMs = (meta: MetaAttributes, name: string): number =>
   Math.max(0, parseIntervalMs(meta[name] ?? '0') ?? 0);
-
-const RANKS = new Map<string, RoleRank>(
-  Object.entries({
-    stopped: ROLE.stopped,
-    started: ROLE.started,
-    slave: ROLE.unpromoted,
-    unpromoted: ROLE.unpromoted,
-    master: ROLE.promoted,
-    promoted: ROLE.promoted,
-  }),
-);
-
-export const rankOf = (role: string | undefined): RoleRank => RANKS.get(role?.toLowerCase() ?? '') ?? ROLE.unknown;

@@ -9,13 +9,6 @@ function endOfDigits(text: string, from: number): number {
   return end;
 }
 
-/** Compares names lexicographically, ignoring case: `node10` sorts before `node2`. */
-export function compareLetters(left: string, right: string): number {
-  const a = left.toLowerCase();
-  const b = right.toLowerCase();
-  return a < b ? -1 : a > b ? 1 : 0;
-}
-
 /** Compares names in natural order, ignoring case: `node2` sorts before `node10`. */
 export function compareNames(left: string, right: string): number {
   const a = left.toLowerCase();

@@ -7,9 +7,10 @@ const capacity = (id: string, cpu: number): string =>
   `<utilization id="${id}-u"><nvpair id="${id}-cpu" name="cpu" value="${cpu}"/></utilization>`;
 
 it.each([
-  ['has influence=false', 'influence="false"'],
-  ['uses a node attribute', 'node-attribute="site"'],
-])('requires capacity for a mandatory dependent too, even if the colocation %s', (_, attributes) => {
+  ['moves its primary', '', ['Move base n1 n2', 'Start web n2']],
+  ['stays down if it has no influence', 'influence="false"', []],
+  ['takes another node of the same site', 'node-attribute="site"', ['Start web n2']],
+])('a mandatory dependent that lacks capacity %s', (_, attributes, changes) => {
   const cib = smallCib({
     nodes: ['n1', 'n2'],
     options: { 'placement-strategy': 'utilization' },
@@ -19,5 +20,5 @@ it.each([
     history: { n1: did('base', [PROBED, STARTED]), n2: did('base', [PROBED]) },
   });
   const withRoom = cib.replace('uname="n2"/>', `uname="n2">${capacity('n2', 5)}</node>`);
-  expect(changesOf(withRoom)).toEqual(['Move base n1 n2', 'Start web n2']);
+  expect(changesOf(withRoom)).toEqual(changes);
 });

@@ -173,7 +173,7 @@ describe('a dependent', () => {
       locations: [locate('base', 'n2', -INFINITY)],
     });
     expect(first).toEqual(['stop web n1']);
-    expect(all).toEqual(['start db n1', 'start web n2', 'stop db n1', 'stop web n1']);
+    expect(all).toEqual(['start db n1', 'start web n1', 'stop db n1', 'stop web n1']);
   });
 
   const following = (cache: ResourceModel, active: readonly string[]): Situation => ({

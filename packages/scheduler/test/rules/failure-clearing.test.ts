@@ -73,11 +73,7 @@ describe('a pending operation', () => {
       },
     });
 
-  it('is treated as still running', () => {
-    expect(actionsOf(begun(60))).toEqual(['web_start_0@n1']);
-  });
-
-  it('is ignored once it is older than failure-timeout', () => {
-    expect(actionsOf(begun(3600))).toEqual(['web_monitor_0@n1', 'web_start_0@n1']);
+  it.each([60, 3600])('is treated as still running after %i s, whatever the failure-timeout', (seconds) => {
+    expect(actionsOf(begun(seconds))).toEqual(['web_start_0@n1']);
   });
 });

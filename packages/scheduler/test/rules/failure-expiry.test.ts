@@ -1,7 +1,7 @@
 /** Tests failure expiry: which failures count at a given time, and when the scheduler must run again to expire them. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { type ClusterModel, INFINITY, type OperationRecord, type Schedule, schedule } from '../../src/index.ts';
+import { type ClusterModel, type OperationRecord, type Schedule, schedule } from '../../src/index.ts';
 import { dummy, member, twoNodes } from '../models.ts';
 
 const NOW_MS = 1_800_000_000_000;
@@ -86,7 +86,9 @@ const modelOf = (resources: readonly FailedResource[], nowMs: number): ClusterMo
 
 const bans = ({ assignment }: Schedule): readonly string[] =>
   assignment.resources.flatMap(({ resource, candidates }) =>
-    candidates.filter(({ score }) => score <= -INFINITY).map(({ node }) => `${resource} not on ${node}`),
+    candidates
+      .filter((each) => each.bans.some(({ kind }) => kind === 'failures'))
+      .map(({ node }) => `${resource} not on ${node}`),
   );
 
 /**

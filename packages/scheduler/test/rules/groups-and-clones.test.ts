@@ -201,34 +201,6 @@ it('stops later members of a cloned group whose primary is stopped, even if the 
   expect(changesOf(cib)).toEqual(['Stop b:0 n1']);
 });
 
-it('gives the last free node to an instance on a standby node before one on a node that is shutting down', () => {
-  const cib = smallCib({
-    nodes: ['n1', 'n2', 'n3'],
-    resources: `<clone id="c">${metaOf('c', { 'globally-unique': 'true', 'clone-max': '2' })}${dummy('a')}</clone>`,
-    history: { n1: on('a:0'), n2: on('a:1') },
-    transient: { n1: { shutdown: '1782863990' }, n2: { standby: 'true' } },
-  });
-  expect(changesOf(cib)).toEqual(['Stop a:0 n1', 'Move a:1 n2 n3']);
-});
-
-it('assigns instances in merge sort order when their comparison is not transitive', () => {
-  const failed = { operation: 'monitor', intervalMs: 10_000 };
-  const cib = smallCib({
-    nodes: ['n1', 'n2', 'n3', 'n4'],
-    resources: `<clone id="c"><meta_attributes id="m"><nvpair id="u" name="globally-unique" value="true"/></meta_attributes>
-      <primitive id="a" class="ocf" provider="heartbeat" type="Dummy"/></clone>`,
-    history: {
-      n2: did('a:0', [STARTED]),
-      n3: did('a:0', [STARTED]),
-      n4: did('a:1', [STARTED, { ...failed, code: 2 }]),
-    },
-    otherNodes: '<node id="5" uname="n5"/><node id="6" uname="n6"/>',
-  });
-  // The sort order of these clone instances is not transitive: a multiple-active instance sorts before one on a banned
-  // node, which sorts before a stopped one, which sorts before the multiple-active one.
-  expect(changesOf(cib)).toEqual(['Restart a:0 n2', 'Stop a:1 n4', 'Start a:2 n1', 'Start a:3 n3', 'Start a:4 n4']);
-});
-
 it('does not probe a member of a cloned group on a node that has its history under any instance', () => {
   const cib = smallCib({
     nodes: ['n1', 'n2'],

@@ -14,7 +14,7 @@ it('treats a migrating resource as active only on the source until the target re
     );
   const pending: Done = { operation: 'migrate_from', code: 193, status: -1, more: ends };
   expect(planWith([pending])).toEqual([]);
-  expect(planWith([PROBED, pending])).toEqual(['Move vm n2 n1']);
+  expect(planWith([PROBED, pending])).toEqual(['Move vm n1 n2']);
 });
 
 it('stops a resource on the migration target before starting it there if the source was lost', () => {

@@ -30,10 +30,10 @@ it.each([0, 5, 7, 8])('treats a timed-out operation as failed even with exit cod
   expect(after('start', code)).toEqual(['Recover web n1']);
 });
 
-it('does not treat a timed-out probe as failed if its exit code is "not installed"', () => {
+it('stops the resource after a timed-out probe, even if its exit code is "not installed"', () => {
   const probed = { ...PROBED, code: 5, status: TIMED_OUT };
   const resources = '<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/>';
   expect(changesOf(smallCib({ nodes: ['n1', 'n2'], resources, history: { n1: did('web', [probed]) } }))).toEqual([
-    'Start web n2',
+    'Recover web n1',
   ]);
 });

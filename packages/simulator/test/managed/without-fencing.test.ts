@@ -80,3 +80,38 @@ it('a node that keeps responding without rejoining does not delay the takeover f
   }
   expect(scene.log).toContain('start web node-2');
 });
+
+it('a new probe of a crashed former primary that cannot be stopped leaves the serving primary alone', () => {
+  const db = '  db: { promotable: {}, primitive: { agent: "ocf:pacemaker:Stateful" } }\n';
+  let hasCrashed = false;
+  let probes = 0;
+  const scene = Scene.started({
+    ...TAKES_OVER,
+    document: document(db, 2, { fencing: 'unfenced', resources: [] }),
+    // As with PAF: the monitor reports a failed primary, and every other action fails.
+    agent: ({ kind }, node) => {
+      if (!hasCrashed || node !== 'node-1' || kind === 'notify') return null;
+      if (kind === 'probe') probes += 1;
+      return { exitCode: kind === 'probe' || kind === 'monitor' ? 9 : 1, takesEffect: false };
+    },
+  });
+  const score = (owner: string, value: string): void => {
+    scene.write(owner, { scope: 'permanent', owner, name: 'master-db', value, delayMs: 0 });
+    scene.settle();
+  };
+  score('node-1', '1001');
+  score('node-2', '1000');
+  expect(scene.log).toContain('promote db node-1');
+  scene.kill('node-1');
+  hasCrashed = true;
+  scene.runUntil(() => scene.log.includes('promote db node-2'));
+  score('node-2', '2000');
+  scene.boot('node-1');
+  scene.runUntil(() => scene.log.includes('stop db node-1'));
+  scene.settle();
+  const probed = probes;
+  scene.restartManager('node-1');
+  scene.runUntil(() => probes > probed);
+  scene.settle();
+  expect(scene.log.filter((line) => line.includes('node-2'))).toEqual(['start db node-2', 'promote db node-2']);
+});

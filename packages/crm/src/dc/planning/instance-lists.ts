@@ -49,7 +49,9 @@ export function listsOf(configuration: ClusterConfiguration, clone: CloneConfigu
     instances.flatMap(({ resource, currentRole, currentNodes }) =>
       is(currentRole) ? currentNodes.map((node) => ({ resource, node })) : [],
     );
-  const available = instances.flatMap(({ candidates }) => candidates.filter((each) => each.available));
+  const available = instances.flatMap(({ candidates }) =>
+    candidates.filter((each) => each.available && each.bans.every(({ kind }) => kind !== 'opt-in')),
+  );
   return {
     start: planned('start'),
     stop: planned('stop'),

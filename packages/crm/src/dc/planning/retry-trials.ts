@@ -8,9 +8,9 @@
 
 import { allowsRetry, type PlacedPrimitive, primitiveOf } from '@nyx/config';
 import type { ClusterModel, GraphAction, Schedule } from '@nyx/scheduler';
+import { isHardError } from '@nyx/scheduler/replay';
 import type { PartitionRole } from '../../replicated/agreement/primary-component.ts';
 import { actionsFor } from '../../replicated/rules/safety.ts';
-import { isHardError } from '../../replicated/rules/waivers.ts';
 import { type ConfiguredState, isNodeOnline, onlineNames } from '../../replicated/state/cluster-state.ts';
 import { type Instance, type InstanceKey, instancesOf } from '../../replicated/state/instance.ts';
 import { makesRun } from '../../replicated/state/instance-queries.ts';

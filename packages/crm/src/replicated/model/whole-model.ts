@@ -123,8 +123,7 @@ export function wholeModel(input: ModelInput): ClusterModel {
     restarting: state.transition.restarts.map(({ resource }) => resource),
     ...(configuration.observing && { isObserved: true }),
     ...(state.removal && { retired: state.removal.retired }),
-    // Each attempt changes the number of resources on a node, which would move others that have no stickiness.
-    ...(state.retries.length > 0 && { retries: retryModels(state, now), isBalancingPaused: true }),
+    ...(state.retries.length > 0 && { retries: retryModels(state, now) }),
     withoutRetry: withoutRetry(configuration),
     ...instanceModels(state, configuration, now),
     inFlight: inFlight(state),

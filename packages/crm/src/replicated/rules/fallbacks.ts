@@ -11,10 +11,11 @@
 
 import { type ClusterConfiguration, primitiveOf, serviceLayout, topLevelOf } from '@nyx/config';
 import type { OperationRecord } from '@nyx/scheduler';
+import { isHardError } from '@nyx/scheduler/replay';
 import type { ClusterState, ConfiguredState } from '../state/cluster-state.ts';
 import { type Instance, instancesOf } from '../state/instance.ts';
 import { mayRun } from '../state/instance-queries.ts';
-import { isBanned, isHardError } from './waivers.ts';
+import { isBanned } from './waivers.ts';
 
 /** Returns the top-level resources that a fallback of the resource may move: its services, and those that share a part. */
 export function reachOfFallback(configuration: ClusterConfiguration, resource: string): ReadonlySet<string> {

@@ -19,7 +19,7 @@ import {
   withoutNumber,
 } from '@nyx/config';
 import { memoized } from '@nyx/foundation';
-import { ON_FAIL_POLICIES } from '@nyx/scheduler/replay';
+import { isHardError, ON_FAIL_POLICIES } from '@nyx/scheduler/replay';
 import { bansIn } from '../state/agent-attributes.ts';
 import {
   type ClusterState,
@@ -32,7 +32,7 @@ import { cleanUpInstances, hasFailedStop } from '../state/failures.ts';
 import { findInstance, type Instance, instancesOf, sendEvent } from '../state/instance.ts';
 import { effectiveOverrides, maintenanceOf } from '../state/overrides.ts';
 import { onFailOf } from './operation-settings.ts';
-import { isBanned, isHardError } from './waivers.ts';
+import { isBanned } from './waivers.ts';
 
 export interface StaleReplica {
   /** The promotable primitive. */

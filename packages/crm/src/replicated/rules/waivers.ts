@@ -8,18 +8,11 @@ import {
   primitiveOf,
   SCORE_INFINITY,
 } from '@nyx/config';
-import type { OperationRecord } from '@nyx/scheduler';
-import { judgeResult, OCF, ON_FAIL_POLICIES } from '@nyx/scheduler/replay';
+import { isHardError, ON_FAIL_POLICIES } from '@nyx/scheduler/replay';
 import { type ConfiguredState, isNodeOnline } from '../state/cluster-state.ts';
 import { hasFailedStop } from '../state/failures.ts';
 import type { Instance } from '../state/instance.ts';
 import { operationModels } from './operation-settings.ts';
-
-/** Whether the record bans its resource from the node for as long as it is in the history, whatever the fail count. */
-export const isHardError = (record: OperationRecord): boolean =>
-  ['failed', 'cannot-run'].includes(judgeResult(record)) &&
-  (record.status === 'not-installed' ||
-    (record.exitCode >= OCF.invalidParameter && record.exitCode <= OCF.notConfigured));
 
 /** The primitive's settings, and those that replace them at certain times. */
 export const settingsOf = (configuration: ClusterConfiguration, placed: PlacedPrimitive) => [

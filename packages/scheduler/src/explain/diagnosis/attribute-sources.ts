@@ -120,9 +120,9 @@ function whyAbsent(lookup: PlanIndex, resource: string, node: string): readonly 
   const unavailable = nodeUnavailableCause(lookup, node);
   if (unavailable) return [unavailable];
   const [member] = lookup.members(resource).filter(({ nextNode }) => nextNode === null);
-  const parts = member?.candidates.find((each) => each.node === node)?.contributions ?? [];
+  const bans = member?.candidates.find((each) => each.node === node)?.bans ?? [];
   if (!member) return [];
-  if (parts.some(({ kind }) => kind === 'target-role')) return [stoppedOnPurpose(lookup, resource)];
+  if (bans.some(({ kind }) => kind === 'target-role')) return [stoppedOnPurpose(lookup, resource)];
   return failuresBehind(lookup, member, node);
 }
 

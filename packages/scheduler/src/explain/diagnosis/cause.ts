@@ -16,12 +16,12 @@ export interface Cause {
   readonly behind: readonly Cause[];
   /** True if the cause applies to every node, so it alone explains why a resource is stopped. */
   readonly isEverywhere?: boolean;
-  /** True if the cause only states that the members of a group run together. */
-  readonly isGroupColocation?: boolean;
   /** True if the node is allowed but another node has a better score. */
   readonly isOutscored?: boolean;
   /** True if node scores decided the outcome, so they are worth displaying. */
   readonly isWeighed?: boolean;
+  /** The colocation primary that the cause refers to. If that changes too, its reasons are the underlying causes. */
+  readonly primary?: string;
 }
 
 export const remedy = ({ instructions = null, command = null, assumption = null }: Partial<Remedy>): Remedy => ({
@@ -33,9 +33,7 @@ export const remedy = ({ instructions = null, command = null, assumption = null 
 /** Creates a cause that is not specific to nodes. */
 export const plainCause = (
   sentence: string,
-  more: Partial<
-    Pick<Cause, 'remedy' | 'behind' | 'isEverywhere' | 'isGroupColocation' | 'isOutscored' | 'isWeighed'>
-  > = {},
+  more: Partial<Pick<Cause, 'remedy' | 'behind' | 'isEverywhere' | 'isOutscored' | 'isWeighed' | 'primary'>> = {},
 ): Cause => ({ key: sentence, nodes: [], say: () => sentence, remedy: null, behind: [], ...more });
 
 /** Yields each cause in the tree once, underlying causes first. */

@@ -5,16 +5,15 @@
 
 import { listed, t } from '@nyx/foundation';
 import type { PlanReason } from '../../model/plan-reason.ts';
-import { formatScore, INFINITY } from '../../model/score.ts';
-import type { Candidate, ResourceAssignment, ScoreContribution, SummaryEntry } from '../../plan/schedule.ts';
+import type { ResourceAssignment, SummaryEntry } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
 import { reasonWords } from '../words.ts';
 import { type Cause, mergeCauses, plainCause, remedy } from './cause.ts';
 import { failureCause, failureOn } from './failures.ts';
-import { moveRemedy, preferringLocation } from './locations.ts';
 import { describeOutcome } from './outcome.ts';
-import { informativeCauses, whyBanned, whyNotPromoted, whyNowhere } from './places.ts';
+import { candidateOn, informativeCauses, whyBanned, whyNotChosen, whyNotPromoted, whyNowhere } from './places.ts';
 import type { PlanIndex } from './plan-index.ts';
+import { preferenceCauses } from './ranking.ts';
 import { plannedNodes } from './root-causes.ts';
 
 /** Returns the causes of all planned changes to the resource. Empty if there are none, or only an ordinary start. */
@@ -48,7 +47,8 @@ function causesOf(lookup: PlanIndex, member: ResourceAssignment, entry: SummaryE
   if (fromNode !== null && fromNode !== toNode) {
     if (toNode === null) return whyStopped(lookup, member, fromNode);
     const kept = whyBanned(lookup, member, fromNode);
-    const causes = kept.length > 0 ? followed(lookup, member, kept) : whyPrefersNode(lookup, member, fromNode, toNode);
+    const causes =
+      kept.length > 0 ? kept : whyNotChosen(lookup, member, fromNode).map((cause) => followed(lookup, cause));
     return verb === 'Move' ? [...causes, ...notMigrated(lookup, member)] : causes;
   }
   if (verb === 'Recover' && fromNode !== null) {
@@ -103,15 +103,8 @@ function multipleActiveCause(lookup: PlanIndex, { resource, currentNodes }: Reso
   );
 }
 
-/** If the resource leaves a node only to follow a colocation primary, adds the reason why the primary moves. */
-function followed(lookup: PlanIndex, member: ResourceAssignment, kept: readonly Cause[]): readonly Cause[] {
-  if (kept.some(({ isOutscored, behind }) => !isOutscored || behind.length > 0)) return kept;
-  const leaders = lookup.model.constraints.colocations.flatMap((each) =>
-    each.score < INFINITY || !lookup.refersTo(each.dependent, member.resource) ? [] : [each.primary],
-  );
-  const behind = mergeCauses(leaders.flatMap((primary) => whyChanged(lookup, primary)));
-  return kept.map((cause) => ({ ...cause, behind }));
-}
+const followed = (lookup: PlanIndex, cause: Cause): Cause =>
+  cause.primary === undefined ? cause : { ...cause, behind: whyChanged(lookup, cause.primary) };
 
 /**
  * Explains why a resource that allows live migration is stopped and started instead: it is ordered after a resource
@@ -313,144 +306,9 @@ function nonInterleavedCauses(
   ];
 }
 
-/**
- * Explains why the resource prefers node `to` over node `from`: the scores that favor the move, and the stickiness that
- * opposes it.
- */
-export function whyPrefersNode(
-  lookup: PlanIndex,
-  member: ResourceAssignment,
-  from: string,
-  to: string,
-): readonly Cause[] {
-  const family = lookup.lineage(member.resource).find(({ kind }) => kind === 'group')?.id ?? member.resource;
-  const members = lookup.members(family);
-  const partsOn = (node: string): readonly ScoreContribution[] =>
-    members.flatMap(({ candidates }) => candidates.find((each: Candidate) => each.node === node)?.contributions ?? []);
-  const speaking = [
-    ...partsOn(to)
-      .filter(({ score }) => score > 0)
-      .map((part) => ({ part, node: to })),
-    ...partsOn(from)
-      .filter(({ score }) => score < 0)
-      .map((part) => ({ part, node: from })),
-  ];
-  const causes = mergeCauses(speaking.flatMap(({ part, node }) => scoreCauses(lookup, member, part, node)));
-  const stickiness = partsOn(from).filter(({ kind }) => kind === 'stickiness');
-  const stickinessScore = stickiness.reduce((sum, { score }) => sum + score, 0);
-  const base = stripInstance(family);
-  const name = lookup.nameOf('resource-stickiness');
-  const weak =
-    stickinessScore === 0
-      ? t`${base} has no preference for staying on ${from} (${name} is 0)`
-      : t`${base} has too little preference for staying on ${from} (${name} is ${formatScore(stickinessScore)})`;
-  const tie = t`${weak}; ties go to the node with fewer resources, then to the first by name`;
-  const enough = strongerThan(partsOn(to));
-  const setting = `${member.top} ${name}=${enough}`;
-  const stay = enough < INFINITY ? remedy({ assumption: `set ${setting}` }) : null;
-  // No stickiness can outweigh an INFINITY score, so do not mention stickiness.
-  if (stay === null && causes.length > 0) return causes;
-  return [...causes, plainCause(causes.length === 0 ? tie : weak, { remedy: stay, isWeighed: causes.length > 0 })];
-}
-
-/** Explains why the resource stays on its current node although node `other` could also run it. */
-export function whyStays(
-  lookup: PlanIndex,
-  member: ResourceAssignment,
-  place: string,
-  other: string,
-): readonly Cause[] {
-  const family = lookup.lineage(member.resource).find(({ kind }) => kind === 'group')?.id ?? member.resource;
-  const partsOn = (node: string): readonly ScoreContribution[] =>
-    lookup
-      .members(family)
-      .flatMap(({ candidates }) => candidates.find((each) => each.node === node)?.contributions ?? []);
-  const stickinessScore = partsOn(place).reduce((sum, { kind, score }) => sum + (kind === 'stickiness' ? score : 0), 0);
-  const speak = (node: string, isFor: boolean): readonly Cause[] =>
-    partsOn(node)
-      .filter(({ score }) => score > 0 === isFor)
-      .flatMap((part) => scoreCauses(lookup, member, part, node));
-  const causes = mergeCauses([...speak(place, true), ...speak(other, false)]);
-  const preferences = mergeCauses(speak(other, true));
-  const move = moveRemedy(lookup, member, other, null);
-  const [name, score] = [lookup.nameOf('resource-stickiness'), formatScore(stickinessScore)];
-  const sticks =
-    preferences.length > 0
-      ? t`it is already running on ${place}, which carries more weight (${name} is ${score})`
-      : t`it is already running on ${place}, which favors that node (${name} is ${score})`;
-  const stays =
-    stickinessScore > 0
-      ? sticks
-      : t`both nodes have the same score; ties go to the node with fewer resources, then to the first by name`;
-  return [
-    ...causes,
-    ...preferences,
-    plainCause(
-      causes.length > 0 && stickinessScore === 0 ? t`${other} does not have a higher score than ${place}` : stays,
-      {
-        remedy: move,
-        isWeighed: stickinessScore > 0 || causes.length + preferences.length > 0,
-      },
-    ),
-  ];
-}
-
 /** Returns the location constraints that prefer the node on which the resource will start. */
 function preferencesFor(lookup: PlanIndex, member: ResourceAssignment, node: string): readonly Cause[] {
-  const parts = member.candidates.find((each) => each.node === node)?.contributions ?? [];
-  return parts.flatMap((part) =>
-    part.kind === 'location' && part.score > 0 ? scoreCauses(lookup, member, part, node) : [],
-  );
-}
-
-const strongerThan = (parts: readonly ScoreContribution[]): number =>
-  parts.reduce((sum, { score }) => sum + Math.max(0, score), 1);
-
-/** Converts one positive or negative contribution to a node's score into causes. */
-export function scoreCauses(
-  lookup: PlanIndex,
-  member: ResourceAssignment,
-  { kind, source, score }: ScoreContribution,
-  node: string,
-): readonly Cause[] {
-  if (kind === 'location') return preferringLocation(lookup, source, member.resource, node);
-  if (kind === 'node-score')
-    return [
-      plainCause(
-        t`${node} has a base score (${formatScore(score)}) that counts toward the placement of every resource`,
-      ),
-    ];
-  if (kind !== 'colocation' || source.startsWith('#')) return [];
-  const [constraint] = lookup.colocations(source, member.resource);
-  if (!constraint) return [];
-  const { dependent, primary, primaryRole } = constraint;
-  if (lookup.refersTo(dependent, member.resource)) {
-    const where = plannedNodes(lookup, primary, primaryRole);
-    const weight = formatScore(constraint.score);
-    const tie =
-      constraint.score < 0
-        ? t`constraint ${source} prefers to place ${dependent} away from ${primary} (${weight})`
-        : t`constraint ${source} prefers to place ${dependent} with ${primary} (${weight})`;
-    const words = where.length === 0 ? tie : t`${tie}, which is assigned to ${listed(where)}`;
-    return [plainCause(words, { behind: whyChanged(lookup, primary) })];
-  }
-  // The resource being explained is the colocation's primary, so the dependent's location preferences add to its node
-  // scores.
-  const behind = lookup.members(dependent).flatMap((each) => {
-    const parts = each.candidates.find((candidate) => candidate.node === node)?.contributions ?? [];
-    return parts.flatMap((part) => (part.kind === 'location' ? scoreCauses(lookup, each, part, node) : []));
-  });
-
-  return behind.length === 0
-    ? []
-    : [
-        plainCause(
-          score < 0
-            ? t`${dependent}, which is colocated with ${primary} (constraint ${source}), scores worse on ${node}`
-            : t`${dependent}, which is colocated with ${primary} (constraint ${source}), scores better on ${node}`,
-          {
-            behind,
-          },
-        ),
-      ];
+  return (candidateOn(member, node)?.preferences ?? [])
+    .filter((each) => each.kind === 'location' && each.score > 0 && each.node === node)
+    .flatMap((each) => preferenceCauses(lookup, each));
 }

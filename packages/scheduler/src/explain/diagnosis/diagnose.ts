@@ -3,7 +3,7 @@ import { listed, t } from '@nyx/foundation';
 import type { ResourceAssignment } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
 import { anyWeighed, type Cause, mergeCauses } from './cause.ts';
-import { whyChanged, whyPrefersNode, whyStays } from './changes.ts';
+import { whyChanged } from './changes.ts';
 import { whyNoFailover } from './failover.ts';
 import { describeOutcome, operationInProgress } from './outcome.ts';
 import {
@@ -11,6 +11,7 @@ import {
   hardCauses,
   informativeCauses,
   whyBanned,
+  whyNotChosen,
   whyNotPromoted,
   whyNowhere,
   whyPromotedNowhere,
@@ -134,10 +135,7 @@ function clonePlaced(
 function whyNotOn(lookup: PlanIndex, members: readonly ResourceAssignment[], node: string): readonly Cause[] {
   const [first] = members;
   if (!first || lookup.cloneOf(first.resource) === null) {
-    const causes = mergeCauses(members.flatMap((member) => whyBanned(lookup, member, node)));
-    return members.length > 1
-      ? causes.filter(({ isGroupColocation }) => !isGroupColocation)
-      : informativeCauses(causes);
+    return informativeCauses(mergeCauses(members.flatMap((member) => whyBanned(lookup, member, node))));
   }
   const spare = members.filter(({ nextNode }) => nextNode === null);
   if (spare.length === 0) return [enoughInstances(lookup, first)];
@@ -156,19 +154,7 @@ export function diagnoseAbsence(lookup: PlanIndex, resource: string, node: strin
     const causes = whyNotPromoted(lookup, resource, node);
     return problemDiagnosis(t`${resource} will not be promoted on ${node}`, causes);
   }
-  const kept = whyNotOn(lookup, members, node);
-  const [, group] = lookup.lineage(resource);
-  // If the only cause found is that this group member must run with the other members, explain the placement of the
-  // whole group instead.
-  if (
-    group?.kind === 'group' &&
-    !lookup.cloneOf(resource) &&
-    kept.length > 0 &&
-    kept.every(({ isGroupColocation }) => isGroupColocation)
-  ) {
-    const ofGroup = diagnoseAbsence(lookup, group.id, node, null);
-    return { ...ofGroup, sentence: t`${resource} runs with its group; ${ofGroup.sentence}`, decidedByScore: false };
-  }
+  const kept = members.some(({ managed }) => managed) ? whyNotOn(lookup, members, node) : [];
   if (kept.length > 0) {
     const isFree = hardCauses(kept).length === 0 && plannedNodes(lookup, resource).length > 0;
     return problemDiagnosis(isFree ? couldRun : t`${resource} cannot run on ${node}`, kept);
@@ -176,11 +162,7 @@ export function diagnoseAbsence(lookup: PlanIndex, resource: string, node: strin
   const idle = explainInaction(lookup, resource);
   if (idle) return problemDiagnosis(t`${resource} will not move to ${node}`, idle.causes);
   const [first] = members;
-  const place = first?.nextNode;
-  if (!first || !place)
+  if (!first?.nextNode)
     return problemDiagnosis(outcome, whyNowhere(lookup, absentOf(lookup, resource, members) ?? resource));
-  const causes = first.currentNodes.includes(place)
-    ? whyStays(lookup, first, place, node)
-    : whyPrefersNode(lookup, first, node, place);
-  return problemDiagnosis(couldRun, causes);
+  return problemDiagnosis(couldRun, whyNotChosen(lookup, first, node));
 }

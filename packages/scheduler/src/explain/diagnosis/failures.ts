@@ -1,13 +1,12 @@
 /** Explains resource failures: the node, the fail count and the agent's exit reason. */
 
 import { inEnglish, listed, t, toEnglish } from '@nyx/foundation';
-import { isProbe, judgeResult, OCF } from '../../history/result.ts';
+import { isProbe, judgeResult, OCF } from '../../history/result-meaning.ts';
 import { resultWords } from '../../history/result-words.ts';
-import type { OperationRecord } from '../../model/history.ts';
+import type { OperationRecord, ResourceHistory } from '../../model/history.ts';
 import { INFINITY, parseScore } from '../../model/score.ts';
 import type { ResourceAssignment } from '../../plan/schedule.ts';
 import { entriesOf } from '../../replay/lookups.ts';
-import { allRecordsOf } from '../../state/history-index.ts';
 import { metaDurationMs } from '../../state/meta.ts';
 import { stripInstance } from '../../state/names.ts';
 import { momentWords, operationWords } from '../words.ts';
@@ -23,6 +22,11 @@ export interface NodeFailure {
   /** The most recent failed operation in the history. */
   readonly last: OperationRecord | null;
 }
+
+const allRecordsOf = ({ earlierFailures = [], operations }: ResourceHistory): readonly OperationRecord[] => [
+  ...earlierFailures,
+  ...operations,
+];
 
 const isBad = (record: OperationRecord): boolean => ['failed', 'cannot-run'].includes(judgeResult(record));
 

@@ -53,7 +53,6 @@ export function moveRemedy(
 
 /** Explains how the location constraint bans the resource from the node. */
 export function forbiddingLocation(lookup: PlanIndex, id: string, resource: string, node: string): readonly Cause[] {
-  if (id === 'resource-discovery=exclusive') return notLookedFor(lookup, resource, node);
   return constraintsOf(lookup, id, resource).flatMap((constraint) => {
     if (!constraint.rules) return constraint.node === node ? [banCause(constraint, node, null)] : [];
     return constraint.rules
@@ -66,7 +65,7 @@ export function forbiddingLocation(lookup: PlanIndex, id: string, resource: stri
 }
 
 /** With `resource-discovery=exclusive`, a resource may run only on the nodes where it is probed. */
-function notLookedFor(lookup: PlanIndex, resource: string, node: string): readonly Cause[] {
+export function notLookedFor(lookup: PlanIndex, resource: string, node: string): readonly Cause[] {
   return lookup.model.constraints.locations
     .filter((each) => each.discovery === 'exclusive' && lookup.refersTo(each.resource, resource))
     .map(({ id, resource: named }) => ({

@@ -4,11 +4,13 @@
  */
 
 import { indexBy, t } from '@nyx/foundation';
+import { attributesOf } from '../../compile/node-attributes.ts';
 import type { ClusterModel } from '../../model/cluster-model.ts';
+import type { ColocationConstraint } from '../../model/constraint.ts';
 import type { NodeModel } from '../../model/node.ts';
 import type { ResourceModel } from '../../model/resource.ts';
+import { configuredTree } from '../../model/resource-tree.ts';
 import type { NodeVerdict, ResourceAssignment, Schedule } from '../../plan/schedule.ts';
-import { attributesOf } from '../../replay/build-nodes.ts';
 import { schedule } from '../../schedule.ts';
 import { metaFlag } from '../../state/meta.ts';
 import { withPresentSettings } from '../../state/present-settings.ts';
@@ -25,7 +27,7 @@ export interface Setting {
   readonly owner: string | null;
 }
 
-const withId = indexBy(({ id }: { readonly id: string }) => id);
+const withDependent = indexBy(({ dependent }: ColocationConstraint) => dependent);
 
 export class PlanIndex {
   readonly model: ClusterModel;
@@ -58,13 +60,16 @@ export class PlanIndex {
     return id === resource || this.lineage(resource).some((each) => each.id === id);
   }
 
-  /**
-   * Returns the colocations with this ID that involve the resource. One constraint may expand to several dependents.
-   */
-  colocations(id: string, resource: string): ClusterModel['constraints']['colocations'] {
-    return withId(this.model.constraints.colocations, id).filter(
-      (each) => this.refersTo(each.dependent, resource) || this.refersTo(each.primary, resource),
-    );
+  /** Returns the colocations whose dependent is in the same top-level resource, because each binds all of that. */
+  colocationsOf(resource: string): readonly ColocationConstraint[] {
+    const top = this.lineage(resource).at(-1);
+    const ids = new Set(top ? configuredTree(top).map(({ id }) => id) : []);
+    return [...ids].flatMap((id) => withDependent(this.model.constraints.colocations, id));
+  }
+
+  /** Returns those of {@link colocationsOf} that have this ID. */
+  colocations(id: string, resource: string): readonly ColocationConstraint[] {
+    return this.colocationsOf(resource).filter((each) => each.id === id);
   }
 
   /** Returns the clone that the resource is or belongs to, or `null`. */

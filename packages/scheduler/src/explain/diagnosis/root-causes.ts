@@ -1,10 +1,11 @@
 /** Root causes that rule out a node: instance limits, negative scores, node capacity and node health. */
 
 import { joinClauses, listed, t } from '@nyx/foundation';
-import { formatScore } from '../../model/score.ts';
-import type { ResourceAssignment, ScoreContribution } from '../../plan/schedule.ts';
+import { formatScore, parseScore } from '../../model/score.ts';
+import type { Ban } from '../../plan/comparison.ts';
+import type { ResourceAssignment } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
-import { contributionWords } from '../words.ts';
+import { banWords } from '../words.ts';
 import { type Cause, plainCause, remedy } from './cause.ts';
 import type { PlanIndex } from './plan-index.ts';
 
@@ -43,12 +44,15 @@ export function notAllowed({ model }: PlanIndex, { resource, top }: ResourceAssi
  */
 export function belowZero(
   { resource }: ResourceAssignment,
+  role: 'Promoted' | null,
   node: string,
   sum: number,
   behind: readonly Cause[],
 ): Cause {
   return plainCause(
-    t`the total score of ${node} is negative (${formatScore(sum)}), so ${stripInstance(resource)} will not run there even if no other node is available`,
+    role
+      ? t`the total score of ${node} is negative (${formatScore(sum)}), so ${stripInstance(resource)} will not be promoted there`
+      : t`the total score of ${node} is negative (${formatScore(sum)}), so ${stripInstance(resource)} will not run there even if no other node is available`,
     {
       behind,
       isWeighed: true,
@@ -59,15 +63,38 @@ export function belowZero(
   );
 }
 
-/**
- * Returns a generic explanation of a ban that only quotes the score contribution. Used when no more specific cause is
- * known.
- */
-export const asScored = ({ resource }: ResourceAssignment, node: string, part: ScoreContribution): Cause => ({
-  ...plainCause(`${stripInstance(resource)} ${contributionWords(part)}`),
+/** Quotes a ban for which no more specific cause is known. */
+export const recordedBan = ({ resource }: ResourceAssignment, node: string, ban: Ban): Cause => ({
+  ...plainCause(`${stripInstance(resource)} ${banWords(ban)}`),
   nodes: [node],
-  say: (nodes) => t`${stripInstance(resource)} is banned from ${listed(nodes)}: ${contributionWords(part)}`,
+  say: (nodes) => t`${stripInstance(resource)} is banned from ${listed(nodes)}: ${banWords(ban)}`,
 });
+
+/** Returns the cause "the agent has set no promotion score on the node, or a negative one". */
+export function promotionScoreCause(lookup: PlanIndex, { resource }: ResourceAssignment, node: string): Cause {
+  const base = stripInstance(resource);
+  const ask = remedy({
+    instructions: t`find out why the agent does not allow promotion (see nyxctl logs ${base})`,
+    assumption: `set ${node} master-${base}=100`,
+  });
+  const attribute = `master-${base}`;
+  const score = parseScore(lookup.attribute(node, `master-${resource}`) ?? lookup.attribute(node, attribute) ?? '');
+  if (score !== null && score < 0) {
+    const sentence = t`the agent of ${base} does not allow promotion on ${node} (its promotion score is ${formatScore(score)})`;
+    return plainCause(sentence, { remedy: ask });
+  }
+  const isAnywhere = lookup.model.nodes.some(({ name }) => lookup.attribute(name, attribute) !== null);
+  return {
+    key: `${base} has no promotion score`,
+    nodes: [node],
+    say: (nodes) =>
+      isAnywhere
+        ? t`the agent of ${base} has not allowed promotion on ${listed(nodes)} (the promotion score ${attribute} is not set there)`
+        : t`the agent of ${base} has not allowed promotion on ${listed(nodes)} (the promotion score ${attribute} is not set on any node)`,
+    remedy: ask,
+    behind: [],
+  };
+}
 
 export function enoughInstances(lookup: PlanIndex, { resource, top }: ResourceAssignment): Cause {
   const clone = lookup.cloneOf(resource);

@@ -1,7 +1,7 @@
 /** Explains why the cluster takes no action on a resource: it is unmanaged or blocked, or its failure is ignored. */
 import { listed, t } from '@nyx/foundation';
+import { resourceActivity } from '../../observe/resource-activity.ts';
 import type { ResourceAssignment } from '../../plan/schedule.ts';
-import { resourceActivity } from '../../replay/resource-activity.ts';
 import { stripInstance } from '../../state/names.ts';
 import { type Cause, mergeCauses, plainCause, remedy } from './cause.ts';
 import { failureCause, failureOn, type NodeFailure } from './failures.ts';

@@ -1,9 +1,10 @@
 /** Applies the DC's decisions about retries. An attempt only waives bans; the next plan starts the resources. */
 
+import { isHardError } from '@nyx/scheduler/replay';
 import type { RetryUpdate } from '../../messages/retry-messages.ts';
 import { recordBookmark, recordFirstRetry, writeTrigger } from '../../reporting/record.ts';
 import { followSuspensions } from '../../rules/failure-expiry.ts';
-import { isHardError, isWaivable } from '../../rules/waivers.ts';
+import { isWaivable } from '../../rules/waivers.ts';
 import type { ClusterState } from '../../state/cluster-state.ts';
 import { unsettle } from '../../state/cluster-state.ts';
 import { findInstance, sendEvent, waiveFailures } from '../../state/instance.ts';

@@ -1,0 +1,166 @@
+/** The first two stages of the scheduler: compiles the slots, and observes them and the nodes. */
+
+import { isFenceDevice } from '../compile/settings.ts';
+import type { Slot } from '../compile/slot.ts';
+import type { ClusterModel } from '../model/cluster-model.ts';
+import { parseScore } from '../model/score.ts';
+import { compareNames } from '../state/names.ts';
+import { nextSettingsChange } from '../state/present-settings.ts';
+import { type FailureEffects, failureEffects, multipleActiveBans } from './bans.ts';
+import { isActive, isFoundOff } from './instance-state.ts';
+import { type LocatedCluster, type LocatedSlot, locate } from './locate.ts';
+import { joinDeadlineMs, type NodeFindings, observeNode } from './nodes.ts';
+import type { NodeRecords, Observation, ObservedSlot } from './observation.ts';
+import { recordsOf } from './records.ts';
+import { isKnown, type Report } from './reports.ts';
+
+export interface ObservedCluster {
+  /** The model with its time-based settings resolved. */
+  readonly model: ClusterModel;
+  /** In configuration order. The members of a group, and the slots of a clone instance, are adjacent. Removed slots come last. */
+  readonly slots: readonly Slot[];
+  readonly observation: Observation;
+}
+
+/** Throws `NYX_SCHEDULER_INVALID_MODEL` if the model exceeds a size limit. */
+export function observe(written: ClusterModel): ObservedCluster {
+  const located = locate(written);
+  const { model } = located;
+  const nodes = observeNodes(located);
+  // Such a cluster could not recover from a lost node or a failed stop.
+  const lacksFencing = model.options.fencingEnabled && !hasFenceDevice(located);
+  const commons = new Map<readonly Report[], CommonFacts>();
+  const slots = new Map<string, ObservedSlot>();
+  for (const each of located.slots) {
+    const { slot, own, shared, copies, migration, isBlocked, control } = each;
+    const common = commons.get(shared) ?? commonFacts(model, nodes, slot, shared);
+    commons.set(shared, common);
+    slots.set(slot.id, {
+      copies,
+      knownOn: common.knownOn,
+      records: own === shared ? common.records : recordsOfInstance(model, nodes, each, common.records),
+      control: lacksFencing && control === 'managed' ? 'unmanaged' : control,
+      isBlocked,
+      migration,
+      bans: [...common.bans, ...multipleActiveBans(each)],
+      promotionScores: common.promotionScores,
+    });
+  }
+  const obsoleteFailures = [...commons.values()].flatMap((common) => common.obsoleteFailures);
+  const recheckAtMs = nextChange(written, [...commons.keys()].flat());
+  return {
+    model,
+    slots: located.slots.map(({ slot }) => slot),
+    observation: { nodes, slots, obsoleteFailures, recheckAtMs },
+  };
+}
+
+/** A device that a CIB has removed can fence until it has stopped. */
+const hasFenceDevice = ({ model, slots }: LocatedCluster): boolean =>
+  model.fenceDevices.length > 0 ||
+  model.options.haveWatchdog ||
+  slots.some(({ slot }) => isFenceDevice(slot.primitive)) ||
+  model.history.some(({ agent, operations }) => agent && operations.length > 0 && isFenceDevice({ agent }));
+
+export function observeNodes(located: LocatedCluster): Observation['nodes'] {
+  const { model, slots } = located;
+  const byNode = new Map<string, NodeFindings>();
+  const note = ({ node }: Report, findings: NodeFindings) =>
+    byNode.set(node.name, { ...findings, ...byNode.get(node.name) });
+  const seen = new Set<readonly Report[]>();
+  for (const { slot, own, shared, control } of slots) {
+    for (const report of own)
+      if (report.node.presence === 'left' && control === 'managed' && isActive(report.state))
+        note(report, { active: slot.id });
+    for (const report of seen.has(shared) ? [] : shared) {
+      if (demandsFencing(report)) note(report, { failed: report.recordedAs });
+      if (report.failures.some(({ onFail }) => onFail === 'standby')) note(report, { hasStandbyFailure: true });
+    }
+    seen.add(shared);
+  }
+  // Fencing only serves the recovery of managed resources.
+  const isUseful = slots.some(({ control }) => control === 'managed');
+  const canFence = model.options.fencingEnabled && hasFenceDevice(located) && isUseful;
+  return new Map(
+    model.nodes
+      .toSorted((left, right) => compareNames(left.name, right.name))
+      .map((node) => [node.name, observeNode(model, node, byNode.get(node.name) ?? {}, canFence)]),
+  );
+}
+
+/** `on-fail: fence` says that the node is not to be trusted. Only finding the resource off without a stop disproves that. */
+function demandsFencing({ failures, results, state }: Report): boolean {
+  if (!failures.some(({ onFail }) => onFail === 'fence')) return false;
+  const latest = results.at(-1);
+  return !(state.kind === 'stopped' && latest && isFoundOff(latest.record));
+}
+
+/** The facts that the instances of an anonymous clone share. */
+type CommonFacts = FailureEffects & Pick<ObservedSlot, 'knownOn' | 'records' | 'promotionScores'>;
+
+function commonFacts(
+  model: ClusterModel,
+  nodes: Observation['nodes'],
+  slot: Slot,
+  reports: readonly Report[],
+): CommonFacts {
+  const isAnonymous = slot.instance?.clone.isUnique === false;
+  const records = new Map<string, NodeRecords>();
+  const knownOn = new Set<string>();
+  for (const report of reports) {
+    const node = nodes.get(report.node.name);
+    if (!node || (report.history === null && report.begun.length === 0)) continue;
+    if (isKnown(report)) knownOn.add(node.name);
+    const found = recordsOf(model, node, slot, report);
+    records.set(node.name, isAnonymous ? { ...found, definition: null, monitors: [] } : found);
+  }
+  return {
+    knownOn,
+    records,
+    promotionScores: promotionScoresOf(nodes, slot, reports),
+    ...failureEffects(model, nodes, slot, reports),
+  };
+}
+
+/** Adds the details of the node on which an instance of an anonymous clone is active. */
+function recordsOfInstance(
+  model: ClusterModel,
+  nodes: Observation['nodes'],
+  { slot, own: [report] }: LocatedSlot,
+  common: ObservedSlot['records'],
+): ObservedSlot['records'] {
+  const node = report && nodes.get(report.node.name);
+  return node ? new Map(common).set(node.name, recordsOf(model, node, slot, report)) : common;
+}
+
+/**
+ * An agent sets `master-NAME`, with the name under which it runs. A CIB can have several names for an anonymous instance
+ * on one node, and the active one comes first.
+ */
+function promotionScoresOf(
+  nodes: Observation['nodes'],
+  { id, primitive, instance }: Slot,
+  reports: readonly Report[],
+): ObservedSlot['promotionScores'] {
+  const scores = new Map<string, number>();
+  if (!instance?.clone.isPromotable) return scores;
+  const byNode = Map.groupBy(reports, ({ node }) => node.name);
+  for (const { name, attributes } of nodes.values()) {
+    const here = byNode.get(name) ?? [];
+    const recorded = [...here.filter(({ state }) => isActive(state)), ...here].map(({ recordedAs }) => recordedAs);
+    const names = [...recorded, instance.clone.isUnique ? id : primitive.id];
+    const [text = ''] = names.flatMap((each) => attributes.get(`master-${each}`) ?? []);
+    const score = parseScore(text);
+    if (score !== null) scores.set(name, score);
+  }
+  return scores;
+}
+
+function nextChange(written: ClusterModel, reports: readonly Report[]): number | null {
+  const first = [
+    nextSettingsChange(written) ?? Infinity,
+    ...written.nodes.map((node) => joinDeadlineMs(written, node)),
+    ...reports.map(({ expiresAtMs }) => expiresAtMs),
+  ].reduce((earliest, atMs) => (atMs > written.nowMs ? Math.min(earliest, atMs) : earliest), Infinity);
+  return first === Infinity ? null : first;
+}

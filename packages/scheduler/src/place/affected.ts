@@ -1,0 +1,108 @@
+/** Finds the undecided placeables whose fate depends on a decision, and how much each has to say in it. */
+
+import { INFINITY } from '../model/score.ts';
+import { type Context, promotableOn } from './fit.ts';
+import { isJoining, isNeed } from './links.ts';
+import type { Link, Placeable, PlacementNode, Unit } from './placeable.ts';
+import { closure } from './walks.ts';
+
+/**
+ * - `dependent`: it needs the placeable that is decided, or belongs to the same service.
+ * - `other`: it must be apart from one of those, or needs such a resource.
+ * - `no-influence`: a colocation on the way to it has only a score, or no `influence`.
+ */
+export type Influence = 'dependent' | 'other' | 'no-influence';
+
+export interface Affected {
+  readonly placeable: Placeable;
+  readonly influence: Influence;
+  /** True if it belongs to the service of the placeable that is decided. */
+  readonly isOfService: boolean;
+  /**
+   * True for the placeable that is decided, and for a part of its service that needs no other resource. Only their promotion scores
+   * are weighed, because a dependent's would move a healthy prerequisite.
+   */
+  readonly isRoot: boolean;
+  /** True for a part of the service that needs several others, such as the user of two volumes. */
+  readonly isBridge: boolean;
+}
+
+export const alone = (placeable: Placeable): Affected => ({
+  placeable,
+  influence: 'dependent',
+  isOfService: true,
+  isRoot: true,
+  isBridge: false,
+});
+
+/** A link to a member of a group has no more influence than that member. */
+const mayMove = ({ hasInfluence, member, primary }: Link): boolean => hasInfluence && member < primary.critical;
+
+/**
+ * True if the link's dependent is a promoted role that lacks nothing on the node but its agent's score. Agents set their scores
+ * one by one, so that must not move a healthy prerequisite. The promotions of two volumes still move together.
+ */
+function awaitsScore(context: Context, link: Link, node: PlacementNode): boolean {
+  const { kind, dependent, primary } = link;
+  if (!isNeed(link) || !dependent.promotes || primary.promotes || kind === 'instance') return false;
+  const bans = promotableOn(context, dependent.promotes, node)[0]?.rating.bans ?? [];
+  return bans.length > 0 && bans.every((ban) => ban.kind === 'no-promotion-score' || ban.kind === 'negative-total');
+}
+
+/**
+ * Returns `leader` and then the affected placeables, in the order of their decisions. With the scope `service`, only those of the
+ * leader's service. A chain of resources that avoid each other is followed for one step.
+ */
+export function affectedBy(
+  context: Context,
+  leader: Placeable,
+  unit: Unit,
+  scope: 'all' | 'service',
+): readonly Affected[] {
+  const { allocation, links, ranks, disregarded } = context;
+  const service = ranks.get(leader)?.service;
+  const isOpen = (placeable: Placeable): boolean =>
+    allocation.isWaiting(placeable) &&
+    !disregarded.get(unit)?.has(placeable) &&
+    (scope === 'all' || service?.has(placeable) === true);
+  const followers = (placeables: Iterable<Placeable>, counts: (link: Link) => boolean): readonly Placeable[] =>
+    [...placeables]
+      .flatMap((placeable) => links.toDependents(placeable).filter(counts))
+      .map(({ dependent }) => dependent);
+  const withNeeds = (placeables: readonly Placeable[], counts: (link: Link) => boolean): ReadonlySet<Placeable> =>
+    closure([leader, ...placeables.filter(isOpen)], (placeable) =>
+      [
+        ...followers([placeable], (link) => isNeed(link) && counts(link)),
+        ...links.toPrimaries(placeable).flatMap((link) => (isJoining(link) ? link.primary : [])),
+      ].filter(isOpen),
+    );
+
+  const hasInfluence = (link: Link): boolean =>
+    mayMove(link) && !(unit.currentNode && awaitsScore(context, link, unit.currentNode));
+  const dependents = withNeeds([], (link) => hasInfluence(link) && !link.isUnpromoted);
+  const avoiding = followers(dependents, (link) => hasInfluence(link) && (link.score <= -INFINITY || isNeed(link)));
+  const heard = withNeeds([...dependents, ...avoiding], hasInfluence);
+  // Without influence, a resource outside the service matters only to a leader that needs a new node.
+  const canStay = unit.currentNode !== null;
+  const all = withNeeds(
+    [...heard, ...(canStay ? [] : followers(heard, () => true))],
+    (link) => !canStay || isJoining(link),
+  );
+
+  const positionOf = (placeable: Placeable): number =>
+    placeable === leader ? -1 : (ranks.get(placeable)?.position ?? 0);
+  return [...all]
+    .sort((left, right) => positionOf(left) - positionOf(right))
+    .map((placeable) => {
+      if (placeable === leader) return alone(placeable);
+      const isOfService = service?.has(placeable) === true;
+      const needs = links.toPrimaries(placeable).filter((link) => isNeed(link) && link.kind !== 'instance');
+      return {
+        placeable,
+        influence: dependents.has(placeable) ? 'dependent' : heard.has(placeable) ? 'other' : 'no-influence',
+        isOfService,
+        isRoot: isOfService && !needs.some(isJoining),
+        isBridge: isOfService && new Set(needs.filter(isJoining).map(({ primary }) => primary)).size > 1,
+      };
+    });
+}

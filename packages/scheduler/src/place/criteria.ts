@@ -1,0 +1,185 @@
+/**
+ * The list by which the nodes that a unit may use are compared. Each test keeps the nodes that do best in it, until one is
+ * left. `docs/reference/scheduling.md` has the same list for administrators.
+ */
+
+import type { PlacementStrategy } from '../model/options.ts';
+import { INFINITY } from '../model/score.ts';
+import type { Criterion, LostBy, Preference } from '../plan/comparison.ts';
+import type { Affected } from './affected.ts';
+import type { Context } from './fit.ts';
+import { bansIn, type Forecast, isMove, type Outcome, runningIn, stayingIn } from './forecast.ts';
+import { type Placeable, type PlacementNode, sumOf, type Unit } from './placeable.ts';
+
+export interface Comparison {
+  readonly context: Context;
+  readonly placeable: Placeable;
+  readonly unit: Unit;
+  /** The placeable itself comes first. */
+  readonly affected: readonly Affected[];
+  /** One for each allowed node, in the order of their names. */
+  readonly forecasts: readonly Forecast[];
+}
+
+interface Test {
+  readonly criterion: Criterion;
+  readonly resource: string;
+  /** Higher is better. */
+  readonly measure: (forecast: Forecast) => number;
+  readonly loss?: (forecast: Forecast) => LostBy['loss'];
+}
+
+function* testsOf(comparison: Comparison): Generator<Test> {
+  const { context, placeable, unit, affected, forecasts } = comparison;
+  const own = (criterion: Criterion, measure: Test['measure']): Test => ({
+    criterion,
+    resource: placeable.id,
+    measure,
+  });
+  const total = (pick: (outcome: Outcome) => readonly Preference[]) => (forecast: Forecast) =>
+    forecast.outcomes.reduce((sum, outcome) => sum + sumOf(pick(outcome)), 0);
+  const losses = possibleLosses(comparison);
+  const isMoved = forecasts.some(({ outcomes }) =>
+    outcomes.some(({ weighed }, index) => affected[index]?.isOfService && weighed.some(isMove)),
+  );
+
+  yield* losses.filter(({ criterion }) => criterion === 'dependents');
+  // A move that overcame a `prefer` with `must` would be undone as soon as it had ended.
+  if (isMoved) yield* preferenceTests(comparison, 'must-prefer', isMustPrefer);
+  yield* preferenceTests(comparison, 'move', isMove);
+  yield* preferenceTests(comparison, 'must-stay', ({ kind, score }) => kind === 'stickiness' && score >= INFINITY);
+  if (placeable.perNode > 1) yield own('spread', ({ fit }) => -siblingCount(context, placeable, unit, fit.node));
+  yield* preferenceTests(comparison, 'must-prefer', isMustPrefer);
+  yield* losses.filter(({ criterion }) => criterion === 'others');
+  yield own(
+    'score',
+    total(({ weighed }) => weighed),
+  );
+  for (const [index, each] of affected.entries()) {
+    yield { criterion: 'stay', resource: each.placeable.id, measure: ofOutcome(index, stayingIn) };
+  }
+  yield* losses.filter(({ criterion }) => criterion === 'no-influence');
+  yield own(
+    'no-influence',
+    total(({ minor }) => minor),
+  );
+  for (const measure of LOAD[context.strategy]) yield own('load', ({ fit }) => measure(context, fit.node, unit));
+  yield own('name', ({ fit }) => -fit.node.index);
+}
+
+/** Returns the best forecast, and for each other node the test in which it fell behind. */
+export function compare(comparison: Comparison): {
+  readonly best: Forecast | null;
+  readonly lostBy: ReadonlyMap<PlacementNode, LostBy>;
+} {
+  const lostBy = new Map<PlacementNode, LostBy>();
+  let leading = comparison.forecasts;
+  for (const { criterion, resource, measure, loss } of leading.length > 1 ? testsOf(comparison) : []) {
+    const values = leading.map(measure);
+    const highest = Math.max(...values);
+    for (const [index, forecast] of leading.entries()) {
+      if (values[index] !== highest)
+        lostBy.set(forecast.fit.node, { criterion, resource, loss: loss?.(forecast) ?? null });
+    }
+    leading = leading.filter((_, index) => values[index] === highest);
+    if (leading.length === 1) break;
+  }
+  return { best: leading[0] ?? null, lostBy };
+}
+
+const ofOutcome =
+  (index: number, measure: (outcome: Outcome) => number) =>
+  ({ outcomes }: Forecast): number => {
+    const outcome = outcomes[index];
+    return outcome ? measure(outcome) : 0;
+  };
+
+const isMustPrefer = (preference: Preference): boolean =>
+  (preference.kind === 'location' || preference.kind === 'node-score') &&
+  preference.score >= INFINITY &&
+  !isMove(preference);
+
+/** Tests for each affected placeable, primaries first, whether it gets a node with such a preference. */
+function* preferenceTests(
+  { affected, forecasts }: Comparison,
+  criterion: Criterion,
+  counts: (each: Preference) => boolean,
+) {
+  for (const [index, { placeable }] of affected.entries()) {
+    const measure = ofOutcome(index, ({ weighed }) => Number(weighed.some(counts)));
+    if (forecasts.some(measure)) yield { criterion, resource: placeable.id, measure };
+  }
+}
+
+/**
+ * Returns a test for each resource that would run with some of the nodes but not with all. The highest priority comes first. At
+ * equal priority, a resource that could keep running comes before one that would have to start.
+ */
+function possibleLosses(comparison: Comparison): readonly Test[] {
+  const { affected, forecasts } = comparison;
+  const losses = affected.flatMap((each, index) =>
+    each.placeable.parts.flatMap(({ id, priority }, member) => {
+      const measure = ofOutcome(index, (outcome) => runningIn(outcome, member));
+      if (new Set(forecasts.map(measure)).size === 1) return [];
+      const canStay = forecasts.some(ofOutcome(index, (outcome) => stayingIn(outcome, member)));
+      const loss = ({ outcomes }: Forecast): LostBy['loss'] => {
+        const lacking = outcomes[index]?.fits.find(({ running }) => running <= member);
+        return { role: each.placeable.promotes ? 'Promoted' : null, bans: lacking ? bansIn(lacking) : [] };
+      };
+      return { criterion: lossCriterion(comparison, each, member), resource: id, measure, loss, priority, canStay };
+    }),
+  );
+  return losses.sort((left, right) => right.priority - left.priority || Number(right.canStay) - Number(left.canStay));
+}
+
+function lossCriterion({ placeable, unit }: Comparison, affected: Affected, member: number): Criterion {
+  const { influence, isBridge } = affected;
+  if (influence !== 'no-influence' && member < affected.placeable.critical)
+    return influence === 'other' ? 'others' : 'dependents';
+  // A resource without influence is considered where that moves nothing. A promoted role has no current node between its demotion and
+  // its promotion, and must not change its mind then.
+  if (unit.currentNode === null && !placeable.promotes) return 'others';
+  // Its own failures must not move its primaries, but it still keeps them together.
+  const ratings = unit.currentNode ? affected.placeable.units[0]?.ratings[unit.currentNode.index] : [];
+  return isBridge && ratings?.every(({ bans }) => bans.length === 0) ? 'others' : 'no-influence';
+}
+
+const siblingCount = ({ allocation }: Context, placeable: Placeable, unit: Unit, node: PlacementNode): number =>
+  allocation.unitsOn(placeable, node).size - Number(allocation.unitsOn(placeable, node).has(unit));
+
+type LoadMeasure = (context: Context, node: PlacementNode, unit: Unit) => number;
+
+function freeOn({ allocation }: Context, node: PlacementNode, capacity: string): number {
+  const { placed, waiting } = allocation.loadOn(node);
+  return (node.capacity.get(capacity) ?? 0) - placed.of(capacity) - waiting.of(capacity);
+}
+
+const mostResources: LoadMeasure = ({ allocation }, node) =>
+  allocation.loadOn(node).placed.members + allocation.loadOn(node).waiting.members;
+
+const fewestResources: LoadMeasure = (...inputs) => -mostResources(...inputs);
+
+/** 1 if the unit fits beside the resources of lower priority. */
+const displacesNothing: LoadMeasure = (context, node, { members }) => {
+  const needs = Map.groupBy(
+    members.flatMap(({ utilization }) => [...utilization]),
+    ([capacity]) => capacity,
+  );
+  const fits = ([capacity, amounts]: [string, [string, number][]]): boolean =>
+    amounts.reduce((sum, [, amount]) => sum + amount, 0) <= freeOn(context, node, capacity);
+  return Number([...needs].every(fits));
+};
+
+/** Each kind of capacity counts as a share of the largest node's, so that its unit does not matter. */
+const mostFreeCapacity: LoadMeasure = (context, node) =>
+  [...node.capacity.keys()].sort().reduce((sum, capacity) => {
+    const largest = context.nodes.reduce((most, each) => Math.max(most, each.capacity.get(capacity) ?? 0), 1);
+    return sum + freeOn(context, node, capacity) / largest;
+  }, 0);
+
+const LOAD: Readonly<Record<PlacementStrategy, readonly LoadMeasure[]>> = {
+  default: [fewestResources],
+  utilization: [displacesNothing, fewestResources],
+  balanced: [displacesNothing, mostFreeCapacity, fewestResources],
+  minimal: [displacesNothing, mostResources],
+};

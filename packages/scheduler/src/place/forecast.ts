@@ -1,0 +1,74 @@
+/** What would become of the affected placeables if a unit got a certain node, in the terms that the criteria compare. */
+
+import type { Ban, Preference } from '../plan/comparison.ts';
+import type { Affected } from './affected.ts';
+import type { Fit } from './fit.ts';
+import type { Placeable, PlacementNode } from './placeable.ts';
+
+export interface Forecast {
+  /** The unit that is decided, on the node in question. */
+  readonly fit: Fit;
+  /** One for each affected placeable. The first is that of the unit itself. */
+  readonly outcomes: readonly Outcome[];
+}
+
+export interface Outcome {
+  readonly placeable: Placeable;
+  /** The placeable's units on the nodes that they would get. A unit that gets none is described on the node in question. */
+  readonly fits: readonly Fit[];
+  /** The scores that count in the decision. */
+  readonly weighed: readonly Preference[];
+  /** The scores that only break ties. */
+  readonly minor: readonly Preference[];
+}
+
+export const isMove = ({ reason }: Preference): boolean => reason?.code === 'move';
+
+/**
+ * Sorts the scores of the fits by their weight.
+ *
+ * The stickiness of a service counts in full, also for members that have no influence or are being stopped: they can only keep
+ * the service where it is, which a restart relies on.
+ */
+export function outcomeOf(affected: Affected, fits: readonly Fit[], node: PlacementNode): Outcome {
+  const { placeable, influence, isOfService, isRoot } = affected;
+  const weighed: Preference[] = [];
+  const minor: Preference[] = [];
+  for (const fit of fits) {
+    const isHeard = influence !== 'no-influence';
+    if (fit.running > 0) (isHeard ? weighed : minor).push(...fit.attractions);
+    for (const [member, { preferences }] of fit.ratings.entries()) {
+      for (const preference of preferences) {
+        const isStickiness = preference.kind === 'stickiness';
+        if (member >= fit.running && !(isStickiness && isOfService && fit.node === node)) continue;
+        const counts =
+          preference.kind === 'promotion'
+            ? isHeard && isRoot
+            : (isHeard && member < placeable.critical) || (isOfService && (isStickiness || isMove(preference)));
+        (counts ? weighed : minor).push(preference);
+      }
+    }
+  }
+  return { placeable, fits, weighed, minor };
+}
+
+/** Returns in how many units the member would run. */
+export const runningIn = ({ fits }: Outcome, member: number): number =>
+  fits.reduce((count, { running }) => count + Number(running > member), 0);
+
+/** Returns how many members would run where they are now. With `member`, only those at that position count. */
+export function stayingIn({ fits }: Outcome, member?: number): number {
+  let count = 0;
+  for (const { unit, node, running } of fits) {
+    for (const [index, { activeOn }] of unit.members.entries()) {
+      if (index < running && (member ?? index) === index && activeOn.includes(node)) count += 1;
+    }
+  }
+  return count;
+}
+
+/** Returns what keeps the first member that does not run off the node. */
+export const bansIn = ({ ratings, running, obstacles }: Fit): readonly Ban[] => [
+  ...(ratings[running]?.bans ?? []),
+  ...obstacles,
+];

@@ -1,0 +1,98 @@
+/**
+ * The placement: decides where each slot should be, and in which role. `docs/reference/scheduling.md` states its rules.
+ *
+ * It considers neither quorum nor whether a start can happen yet. Both are matters of the sequence.
+ */
+
+import { compileAffinities } from '../compile/affinities.ts';
+import { compileLocations } from '../compile/locations.ts';
+import type { ObservedCluster } from '../observe/observe.ts';
+import { Allocation, type Position } from './allocation.ts';
+import { Decider, type Decision } from './decide.ts';
+import { decisionOrderOf } from './decision-order.ts';
+import { brokenLinks, type Context, fitOn } from './fit.ts';
+import { linksBetween } from './links.ts';
+import { nodesOf } from './nodes.ts';
+import type { Placeable, Unit } from './placeable.ts';
+import type { ExplainedTarget } from './placement.ts';
+import { promotedRole } from './promoted-role.ts';
+import { resourcePlaceables } from './resource-placeables.ts';
+import { targetsOf } from './targets.ts';
+
+/** Returns a target for each slot, by its ID. No managed slot gets a node that it is banned from. */
+export function place({ model, slots, observation }: ObservedCluster): ReadonlyMap<string, ExplainedTarget> {
+  const nodes = nodesOf(model, observation);
+  const locations = compileLocations(model, slots, observation.nodes);
+  const exclusive = new Set(
+    model.constraints.locations.flatMap(({ discovery, resource }) => (discovery === 'exclusive' ? resource : [])),
+  );
+  const facts = { model, nodes, locations, exclusive };
+  const resources = resourcePlaceables(facts, slots, observation);
+  const placeables = resources.flatMap((resource) => [resource, promotedRole(facts, resource) ?? []].flat());
+  const decisionOrder = decisionOrderOf(placeables, linksBetween(placeables, compileAffinities(model, slots)));
+  const decideAll = (disregarded: Context['disregarded']): Round => {
+    const context = {
+      ...decisionOrder,
+      nodes,
+      strategy: model.options.placementStrategy,
+      allocation: new Allocation(decisionOrder),
+      disregarded,
+    };
+    const decider = new Decider(context);
+    const decisions = new Map<Unit, Decision>();
+    for (const [placeable, { units }] of decisionOrder.ranks) {
+      for (const unit of units) decisions.set(unit, decider.decide(placeable, unit));
+    }
+    withdrawUnfounded(context, decisions);
+    return { context, decisions };
+  };
+  const first = decideAll(new Map());
+  const inVain = movesInVain(first);
+  const { context, decisions } = inVain.size === 0 ? first : decideAll(inVain);
+  return targetsOf(context, decisions, slots, observation);
+}
+
+interface Round {
+  readonly context: Context;
+  readonly decisions: ReadonlyMap<Unit, Decision>;
+}
+
+/**
+ * A forecast can be wrong, because it does not know all later decisions. Returns each unit that has left its current node, with the
+ * placeables that run less than it expected. Such a move would disturb a service for nothing, and the next plan might undo it.
+ */
+function movesInVain({ context: { allocation }, decisions }: Round): Context['disregarded'] {
+  const runningOf = (position: Position): number => (position === 'waiting' ? 0 : (position?.running ?? 0));
+  const total = (positions: readonly Position[]): number => positions.reduce((sum, each) => sum + runningOf(each), 0);
+  const inVain = new Map<Unit, ReadonlySet<Placeable>>();
+  for (const [unit, { chosen, forecasts }] of decisions) {
+    if (!unit.currentNode || chosen?.node === unit.currentNode) continue;
+    const expected = forecasts.find(({ fit }) => fit === chosen)?.outcomes.slice(1) ?? [];
+    const short = expected.filter(
+      ({ placeable, fits }) => total(placeable.units.map((each) => allocation.positionOf(each))) < total(fits),
+    );
+    if (short.length > 0) inVain.set(unit, new Set(short.map(({ placeable }) => placeable)));
+  }
+  return inVain;
+}
+
+/** In a cycle, a unit is placed before its primary. If the primary has not joined it, the unit and its dependents get no node. */
+function withdrawUnfounded(context: Context, decisions: Map<Unit, Decision>): void {
+  const { allocation, links, ranks } = context;
+  const isEarly = (placeable: Placeable, position: number): boolean =>
+    links.toPrimaries(placeable).some(({ primary }) => (ranks.get(primary)?.position ?? 0) > position);
+  const doubtful = new Set(
+    [...ranks].flatMap(([placeable, { position }]) => (isEarly(placeable, position) ? placeable : [])),
+  );
+  for (const placeable of doubtful) {
+    doubtful.delete(placeable);
+    for (const unit of placeable.units) {
+      const decision = decisions.get(unit);
+      if (!decision?.chosen || brokenLinks(context, placeable, unit, decision.chosen.node).length === 0) continue;
+      allocation.set(placeable, unit, null);
+      const fits = context.nodes.map((node) => fitOn(context, placeable, unit, node));
+      decisions.set(unit, { ...decision, fits, chosen: null });
+      for (const { dependent } of links.toDependents(placeable)) doubtful.add(dependent);
+    }
+  }
+}

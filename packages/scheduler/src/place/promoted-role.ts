@@ -1,0 +1,130 @@
+/**
+ * Makes a placeable of a clone's promoted role, and says where each instance may get it. The role has no stickiness: the
+ * agent's scores must be able to move it. Only the resources that follow it hold it back.
+ */
+
+import type { Location } from '../compile/locations.ts';
+import { addScores, INFINITY } from '../model/score.ts';
+import type { Ban, Preference } from '../plan/comparison.ts';
+import { type Placeable, type PlacementNode, type PromotionRating, sumOf, type Unit } from './placeable.ts';
+import { type Facts, failureBans, locationBan, locationPreference, namesOf, type SlotMember } from './ratings.ts';
+import type { ResourcePlaceable, ResourceUnit } from './resource-placeables.ts';
+
+/** Returns `null` unless the resource is a promotable clone. */
+export function promotedRole(facts: Facts, clone: ResourcePlaceable): Placeable | null {
+  const settings = clone.units[0]?.members[0]?.slot.instance?.clone;
+  if (!settings?.isPromotable) return null;
+  const inDoubt = clone.units
+    .flatMap(({ members }) => members)
+    .find(({ isFixed, observed }) => isFixed && observed.copies.some(({ isRoleInDoubt }) => isRoleInDoubt));
+  const ratings = new Map(
+    clone.units.map((instance) => [instance, facts.nodes.map((node) => ratingOf(facts, instance, node, inDoubt))]),
+  );
+  return {
+    id: clone.id,
+    units: promotionsOf(clone, Math.min(settings.promoted, clone.units.length)),
+    perNode: settings.promotedPerNode,
+    parts: [{ id: clone.id, priority: clone.parts[0]?.priority ?? 0 }],
+    critical: 1,
+    promotes: { clone, ratings },
+  };
+}
+
+/** Returns the nodes on which the instance is promoted, including those where that role is in doubt if `orInDoubt`. */
+const promotedOn = ({ members }: ResourceUnit, orInDoubt: boolean): readonly PlacementNode[] => [
+  ...new Set(
+    members.flatMap(({ activeOn, observed }) =>
+      activeOn.filter(({ name }) =>
+        observed.copies.some(
+          ({ node, role, isRoleInDoubt }) => node === name && role === 'Promoted' && (orInDoubt || !isRoleInDoubt),
+        ),
+      ),
+    ),
+  ),
+];
+
+const hasFixedMember = ({ members }: ResourceUnit): boolean => members.some(({ isFixed }) => isFixed);
+
+/** Returns a unit for each promotion that the cluster cannot change, and for as many others as `maximum` leaves. */
+function promotionsOf({ id, units }: ResourcePlaceable, maximum: number): readonly Unit[] {
+  const promotion = (
+    activeOn: readonly PlacementNode[],
+    currentNode: PlacementNode | null,
+    isFixed: boolean,
+  ): Unit => ({
+    members: [{ id, activeOn, isFixed, isBlocked: false, utilization: new Map() }],
+    ratings: [],
+    currentNode,
+  });
+  const fixed = units.filter(hasFixedMember).flatMap((instance) => promotedOn(instance, false));
+  const managed = units.filter((instance) => !hasFixedMember(instance));
+  const confirmed = managed.flatMap((instance) => promotedOn(instance, false));
+  const failed = managed.flatMap((instance) => promotedOn(instance, true));
+  const activeOn = confirmed.length + fixed.length >= maximum ? confirmed : failed;
+  const currentNodes = activeOn.filter(({ isAvailable }) => isAvailable);
+  return [
+    ...fixed.map((node) => promotion([node], node, true)),
+    ...Array.from({ length: maximum - fixed.length }, (_, index) =>
+      promotion(activeOn, currentNodes[index] ?? null, false),
+    ),
+  ];
+}
+
+function ratingOf(
+  facts: Facts,
+  instance: ResourceUnit,
+  node: PlacementNode,
+  inDoubt: SlotMember | undefined,
+): PromotionRating {
+  const { members } = instance;
+  const isPromoted = promotedOn(instance, false).includes(node);
+  const fixed = members.find(({ isFixed }) => isFixed);
+  const { top = '', instance: numbered = null } = members[0]?.slot ?? {};
+  const rank = isPromoted ? -1 : (numbered?.number ?? 0);
+  if (fixed && isPromoted) return { bans: [], preferences: [], total: Number.MAX_SAFE_INTEGER, rank };
+  const locations = [...new Set(members.flatMap(({ slot }) => namesOf(slot)))].flatMap(
+    (id) => facts.locations.get(id)?.get(node.name) ?? [],
+  );
+  const ofRole = locations.filter(({ role }) => role === 'Promoted');
+  const scores = agentScores(members, node);
+  const support = [...scores, ...ofRole.filter(isPreference).map(locationPreference)];
+  const total = support.reduce((sum, { score }) => addScores(sum, score), 0);
+  const inherited = inheritedPreferences(instance, node, locations);
+
+  const bans: Ban[] = ofRole.filter(({ score }) => score <= -INFINITY).map(locationBan);
+  bans.push(...members.flatMap(({ observed }) => failureBans(observed, node, 'Promoted')));
+  if (fixed) bans.push({ kind: 'unmanaged', source: fixed.id });
+  else if (inDoubt && !isPromoted) bans.push({ kind: 'role-in-doubt', source: inDoubt.id });
+  if (members.some(({ slot }) => slot.targetRole === 'Unpromoted')) {
+    bans.push({ kind: 'target-role', source: 'Unpromoted' });
+  }
+  // Stickiness can keep an instance on a node that the clone avoids, but does not make that node fit for the promotion.
+  const lowest = Math.min(total, sumOf(inherited));
+  if (total <= 0 && scores.length < members.length) bans.push({ kind: 'no-promotion-score', source: top });
+  else if (lowest < 0) bans.push({ kind: 'negative-total', source: String(lowest) });
+  return { bans, preferences: [...support, ...inherited], total, rank };
+}
+
+const isPreference = ({ score }: Location): boolean => score !== 0 && score > -INFINITY;
+
+const agentScores = (members: readonly SlotMember[], node: PlacementNode): readonly Preference[] =>
+  members.flatMap(({ slot: { primitive }, observed }) => {
+    const score = observed.promotionScores.get(node.name);
+    return score === undefined
+      ? []
+      : { kind: 'promotion', resource: primitive.id, node: node.name, source: primitive.id, score };
+  });
+
+/** The instance's preferences also apply to its promotion, except stickiness and the locations of the unpromoted role. */
+function inheritedPreferences(
+  instance: Unit,
+  node: PlacementNode,
+  locations: readonly Location[],
+): readonly Preference[] {
+  const ofReplicas = new Set(
+    locations.filter(({ role }) => role === 'Unpromoted').map(({ constraint }) => constraint.id),
+  );
+  return (instance.ratings[node.index] ?? [])
+    .flatMap(({ preferences }) => preferences)
+    .filter(({ kind, source }) => kind !== 'stickiness' && !(kind === 'location' && ofReplicas.has(source)));
+}

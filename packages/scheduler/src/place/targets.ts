@@ -1,0 +1,87 @@
+/** Reads the target and the comparison of each slot from the decisions. */
+
+import type { Slot } from '../compile/slot.ts';
+import type { Observation, ObservedSlot } from '../observe/observation.ts';
+import type { Candidate } from '../plan/comparison.ts';
+import { candidatesOf } from './candidates.ts';
+import type { Decision } from './decide.ts';
+import { type Context, promotableOn } from './fit.ts';
+import type { Placeable, Unit } from './placeable.ts';
+import type { ExplainedTarget, Target } from './placement.ts';
+import { isFixed, observedSlot } from './resource-placeables.ts';
+
+type Decisions = ReadonlyMap<Unit, Decision>;
+
+/** What was decided for a slot. `node` is `null` if it does not run. */
+interface Decided extends Pick<ExplainedTarget, 'candidates' | 'promotion'> {
+  readonly node: string | null;
+  readonly isPromoted: boolean;
+}
+
+const UNDECIDED: Decided = { node: null, isPromoted: false, candidates: [], promotion: null };
+
+export function targetsOf(
+  context: Context,
+  decisions: Decisions,
+  slots: readonly Slot[],
+  observation: Observation,
+): ReadonlyMap<string, ExplainedTarget> {
+  const promotions = new Map(context.placeables.flatMap((placeable) => promotionsIn(context, decisions, placeable)));
+  const decided = new Map<string, Decided>();
+  for (const unit of context.placeables.flatMap(({ units, promotes }) => (promotes ? [] : units))) {
+    const decision = decisions.get(unit);
+    if (!decision) continue;
+    const { chosen } = decision;
+    const { isPromoted = false, promotion = null } = promotions.get(unit) ?? {};
+    for (const [member, candidates] of candidatesOf(decision, unit.members.length).entries()) {
+      const name = chosen && member < chosen.running ? chosen.node.name : null;
+      decided.set(unit.members[member]?.id ?? '', { node: name, isPromoted, candidates, promotion });
+    }
+  }
+  return new Map(
+    slots.map((slot) => {
+      const own = decided.get(slot.id) ?? UNDECIDED;
+      const observed = observedSlot(observation, slot);
+      const target = isFixed(observed) ? presentTarget(slot, observed, own) : managedTarget(slot, own);
+      return [slot.id, { ...target, candidates: own.candidates, promotion: own.promotion }];
+    }),
+  );
+}
+
+/** Gives the promotions on each node to its best instances. Each other instance gets the comparison that its node lost last. */
+function promotionsIn(
+  context: Context,
+  decisions: Decisions,
+  { units, promotes }: Placeable,
+): readonly (readonly [Unit, Pick<Decided, 'isPromoted' | 'promotion'>])[] {
+  if (!promotes) return [];
+  const comparisons = units.flatMap((unit) => {
+    const decision = decisions.get(unit);
+    return decision ? { node: decision.chosen?.node, candidates: candidatesOf(decision, 1)[0] ?? [] } : [];
+  });
+  return context.nodes.flatMap((node) => {
+    const won = comparisons.filter((each) => each.node === node);
+    const complete = promotableOn(context, promotes, node).map(({ instance }) => instance);
+    return [...new Set([...complete, ...context.allocation.unitsOn(promotes.clone, node)])].map((instance, index) => {
+      const own = index < complete.length ? won[index] : undefined;
+      const promotion: Candidate | null = (own ?? comparisons.at(-1))?.candidates[node.index] ?? null;
+      return [instance, { isPromoted: own !== undefined, promotion }] as const;
+    });
+  });
+}
+
+function managedTarget({ isRemoved, targetRole, instance }: Slot, { node, isPromoted }: Decided): Target {
+  if (node !== null) {
+    return { role: !instance?.clone.isPromotable ? 'Started' : isPromoted ? 'Promoted' : 'Unpromoted', node };
+  }
+  if (isRemoved) return { role: 'Stopped', node, reason: { code: 'removed' } };
+  return { role: 'Stopped', node, reason: targetRole === 'Stopped' ? null : { code: 'no-node' } };
+}
+
+/** A slot that the cluster does not control stays where and what it is. */
+function presentTarget({ instance }: Slot, { copies }: ObservedSlot, { node }: Decided): Target {
+  const copy = copies.find((each) => each.node === node) ?? copies[0];
+  if (!copy) return { role: 'Stopped', node: null, reason: { code: 'unmanaged' } };
+  if (!instance?.clone.isPromotable) return { role: 'Started', node: copy.node };
+  return { role: copy.role === 'Promoted' ? 'Promoted' : 'Unpromoted', node: copy.node };
+}
