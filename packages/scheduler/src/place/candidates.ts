@@ -1,36 +1,48 @@
-/** Turns a decision into the comparison that the plan keeps for each member of the unit. */
+/** Reduces a decision to the chosen node, and the comparison that the plan keeps for each member of the unit. */
 
 import { addScores } from '../model/score.ts';
-import type { Ban, Candidate } from '../plan/comparison.ts';
+import type { Ban, Candidate, Preference } from '../plan/comparison.ts';
 import type { Decision } from './decide.ts';
 import type { Fit } from './fit.ts';
+import type { Outcome } from './forecast.ts';
+import type { Unit } from './placeable.ts';
 
-/** Returns the candidates of each member, in the order of the nodes' names. The members share the scores of their unit. */
-export function candidatesOf(
-  { fits, forecasts, lostBy }: Decision,
-  members: number,
-): readonly (readonly Candidate[])[] {
-  const outcomesOn = new Map(forecasts.map(({ fit, outcomes }) => [fit, outcomes]));
-  const ofUnit = fits.map((fit) => {
-    const preferences =
-      outcomesOn.get(fit)?.flatMap(({ weighed }) => weighed) ?? fit.ratings.flatMap((each) => each.preferences);
-    const score = preferences.reduce((sum, each) => addScores(sum, each.score), 0);
+/** What remains of a decision. The forecasts for the other nodes would take much memory. */
+export interface Choice {
+  readonly chosen: Fit | null;
+  /** What the forecast for the chosen node expects of the other affected placeables. */
+  readonly expected: readonly Outcome[];
+  /** For each member, one for each node in the order of their names. The members share the scores of their unit. */
+  readonly candidates: readonly (readonly Candidate[])[];
+}
+
+export function choiceOf({ members }: Unit, { fits, forecasts, chosen, lostBy }: Decision): Choice {
+  const outcomesOn: (readonly Outcome[] | undefined)[] = fits.map(() => undefined);
+  for (const { fit, outcomes } of forecasts) outcomesOn[fit.node.index] = outcomes;
+  const candidates = members.map((): Candidate[] => []);
+  for (const fit of fits) {
+    const { node, ratings, running } = fit;
+    const preferences = joined(
+      outcomesOn[node.index]?.map(({ weighed }) => weighed) ?? ratings.map((each) => each.preferences),
+    );
     const candidate = {
-      node: fit.node.name,
-      available: fit.node.isAvailable,
+      node: node.name,
+      available: node.isAvailable,
       bans: NONE,
       preferences,
-      score,
-      lostBy: lostBy.get(fit.node) ?? null,
+      score: preferences.reduce((sum, each) => addScores(sum, each.score), 0),
+      lostBy: lostBy.get(node) ?? null,
     };
-    return { fit, candidate };
-  });
-  return Array.from({ length: members }, (_, member) =>
-    ofUnit.map(({ fit, candidate }) =>
-      member < fit.running ? candidate : { ...candidate, bans: bansOf(fit, member) },
-    ),
-  );
+    candidates.forEach((own, member) => {
+      own.push(member < running ? candidate : { ...candidate, bans: bansOf(fit, member) });
+    });
+  }
+  return { chosen, expected: (chosen && outcomesOn[chosen.node.index]?.slice(1)) ?? [], candidates };
 }
+
+/** Most units affect no other, and `flat` is slow. */
+const joined = (lists: readonly (readonly Preference[])[]): readonly Preference[] =>
+  lists.length === 1 && lists[0] ? lists[0] : lists.flat();
 
 const NONE: readonly Ban[] = [];
 

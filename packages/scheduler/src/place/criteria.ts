@@ -77,9 +77,9 @@ export function compare(comparison: Comparison): {
   for (const { criterion, resource, measure, loss } of leading.length > 1 ? testsOf(comparison) : []) {
     const values = leading.map(measure);
     const highest = Math.max(...values);
-    for (const [index, forecast] of leading.entries()) {
-      if (values[index] !== highest)
-        lostBy.set(forecast.fit.node, { criterion, resource, loss: loss?.(forecast) ?? null });
+    const plain = { criterion, resource, loss: null };
+    for (const forecast of leading.filter((_, index) => values[index] !== highest)) {
+      lostBy.set(forecast.fit.node, loss ? { criterion, resource, loss: loss(forecast) } : plain);
     }
     leading = leading.filter((_, index) => values[index] === highest);
     if (leading.length === 1) break;

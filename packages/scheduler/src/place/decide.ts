@@ -52,7 +52,9 @@ export class Decider {
     context.allocation.set(placeable, unit, null);
     const fits = nodes.map((node) => fitOn(context, placeable, unit, node));
     const allowed = fits.filter(({ running }) => running > 0);
-    const looksAhead = scope !== 'nothing' && this.#effort < EFFORT_MAX && hasChoice(context, placeable, allowed);
+    const isLinked = context.links.toDependents(placeable).length + context.links.toPrimaries(placeable).length > 0;
+    const looksAhead =
+      isLinked && scope !== 'nothing' && this.#effort < EFFORT_MAX && hasChoice(context, placeable, allowed);
     const wide = looksAhead ? affectedBy(context, placeable, unit, scope) : [alone(placeable)];
     const widely = this.#forecasts(allowed, wide, scope);
     const affected = widely ? wide : [alone(placeable)];

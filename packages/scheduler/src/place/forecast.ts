@@ -37,8 +37,8 @@ export function outcomeOf(affected: Affected, fits: readonly Fit[], node: Placem
   for (const fit of fits) {
     const isHeard = influence !== 'no-influence';
     if (fit.running > 0) (isHeard ? weighed : minor).push(...fit.attractions);
-    for (const [member, { preferences }] of fit.ratings.entries()) {
-      for (const preference of preferences) {
+    for (let member = 0; member < fit.ratings.length; member += 1) {
+      for (const preference of fit.ratings[member]?.preferences ?? []) {
         const isStickiness = preference.kind === 'stickiness';
         if (member >= fit.running && !(isStickiness && isOfService && fit.node === node)) continue;
         const counts =

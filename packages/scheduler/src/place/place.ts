@@ -8,7 +8,8 @@ import { compileAffinities } from '../compile/affinities.ts';
 import { compileLocations } from '../compile/locations.ts';
 import type { ObservedCluster } from '../observe/observe.ts';
 import { Allocation, type Position } from './allocation.ts';
-import { Decider, type Decision } from './decide.ts';
+import { type Choice, choiceOf } from './candidates.ts';
+import { Decider } from './decide.ts';
 import { decisionOrderOf } from './decision-order.ts';
 import { brokenLinks, type Context, fitOn } from './fit.ts';
 import { linksBetween } from './links.ts';
@@ -39,35 +40,34 @@ export function place({ model, slots, observation }: ObservedCluster): ReadonlyM
       disregarded,
     };
     const decider = new Decider(context);
-    const decisions = new Map<Unit, Decision>();
+    const choices = new Map<Unit, Choice>();
     for (const [placeable, { units }] of decisionOrder.ranks) {
-      for (const unit of units) decisions.set(unit, decider.decide(placeable, unit));
+      for (const unit of units) choices.set(unit, choiceOf(unit, decider.decide(placeable, unit)));
     }
-    withdrawUnfounded(context, decisions);
-    return { context, decisions };
+    withdrawUnfounded(context, choices);
+    return { context, choices };
   };
   const first = decideAll(new Map());
   const inVain = movesInVain(first);
-  const { context, decisions } = inVain.size === 0 ? first : decideAll(inVain);
-  return targetsOf(context, decisions, slots, observation);
+  const { context, choices } = inVain.size === 0 ? first : decideAll(inVain);
+  return targetsOf(context, choices, slots, observation);
 }
 
 interface Round {
   readonly context: Context;
-  readonly decisions: ReadonlyMap<Unit, Decision>;
+  readonly choices: ReadonlyMap<Unit, Choice>;
 }
 
 /**
  * A forecast can be wrong, because it does not know all later decisions. Returns each unit that has left its current node, with the
  * placeables that run less than it expected. Such a move would disturb a service for nothing, and the next plan might undo it.
  */
-function movesInVain({ context: { allocation }, decisions }: Round): Context['disregarded'] {
+function movesInVain({ context: { allocation }, choices }: Round): Context['disregarded'] {
   const runningOf = (position: Position): number => (position === 'waiting' ? 0 : (position?.running ?? 0));
   const total = (positions: readonly Position[]): number => positions.reduce((sum, each) => sum + runningOf(each), 0);
   const inVain = new Map<Unit, ReadonlySet<Placeable>>();
-  for (const [unit, { chosen, forecasts }] of decisions) {
+  for (const [unit, { chosen, expected }] of choices) {
     if (!unit.currentNode || chosen?.node === unit.currentNode) continue;
-    const expected = forecasts.find(({ fit }) => fit === chosen)?.outcomes.slice(1) ?? [];
     const short = expected.filter(
       ({ placeable, fits }) => total(placeable.units.map((each) => allocation.positionOf(each))) < total(fits),
     );
@@ -77,7 +77,7 @@ function movesInVain({ context: { allocation }, decisions }: Round): Context['di
 }
 
 /** In a cycle, a unit is placed before its primary. If the primary has not joined it, the unit and its dependents get no node. */
-function withdrawUnfounded(context: Context, decisions: Map<Unit, Decision>): void {
+function withdrawUnfounded(context: Context, choices: Map<Unit, Choice>): void {
   const { allocation, links, ranks } = context;
   const isEarly = (placeable: Placeable, position: number): boolean =>
     links.toPrimaries(placeable).some(({ primary }) => (ranks.get(primary)?.position ?? 0) > position);
@@ -87,11 +87,11 @@ function withdrawUnfounded(context: Context, decisions: Map<Unit, Decision>): vo
   for (const placeable of doubtful) {
     doubtful.delete(placeable);
     for (const unit of placeable.units) {
-      const decision = decisions.get(unit);
-      if (!decision?.chosen || brokenLinks(context, placeable, unit, decision.chosen.node).length === 0) continue;
+      const choice = choices.get(unit);
+      if (!choice?.chosen || brokenLinks(context, placeable, unit, choice.chosen.node).length === 0) continue;
       allocation.set(placeable, unit, null);
       const fits = context.nodes.map((node) => fitOn(context, placeable, unit, node));
-      decisions.set(unit, { ...decision, fits, chosen: null });
+      choices.set(unit, choiceOf(unit, { fits, forecasts: [], chosen: null, lostBy: new Map() }));
       for (const { dependent } of links.toDependents(placeable)) doubtful.add(dependent);
     }
   }

@@ -55,13 +55,19 @@ export function ratingsOf(facts: Facts, members: readonly SlotMember[]): readonl
   return facts.nodes.map((node) => {
     const ratings = members.map((member, index) => {
       if (member.isFixed) return fixedRating(member, node);
-      const locations = located[index]?.flatMap((byNode) => byNode.get(node.name) ?? []).filter(isForRunning) ?? [];
+      const locations = locationsOn(located[index] ?? [], node);
       const bans = bansOf(facts, member, node, locations);
       const preferences = preferencesOf(facts, member, node, locations, index === 0);
       return bans.length + preferences.length === 0 ? NEUTRAL : { bans, preferences };
     });
     return ratings.some(isAvoided) ? withNegativeTotals(members, ratings) : ratings;
   });
+}
+
+function locationsOn(located: readonly LocationsByNode[], { name }: PlacementNode): readonly Location[] {
+  const locations: Location[] = [];
+  for (const byNode of located) for (const each of byNode.get(name) ?? []) if (isForRunning(each)) locations.push(each);
+  return locations;
 }
 
 /** Every instance starts unpromoted, so a location of that role applies to the instance as such. */

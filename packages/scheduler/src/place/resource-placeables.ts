@@ -95,6 +95,11 @@ function withActiveNodes(
   instances: readonly (readonly Observed[])[],
   stoppedOn: ReadonlyMap<string, readonly { readonly node: string }[]>,
 ): readonly (readonly (Observed & { readonly activeOn: readonly string[] })[])[] {
+  if (stoppedOn.size === 0) {
+    return instances.map((members) =>
+      members.map(({ slot, observed }) => ({ slot, observed, activeOn: nodeNamesOf(observed) })),
+    );
+  }
   const taken = new Set(instances.flat().flatMap(({ observed }) => nodeNamesOf(observed)));
   const formerNodes = ({ slot, observed }: Observed): readonly string[] => {
     // The instances of an anonymous clone are recorded under one name.

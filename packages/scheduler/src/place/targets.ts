@@ -1,16 +1,15 @@
-/** Reads the target and the comparison of each slot from the decisions. */
+/** Reads the target and the comparison of each slot from the choices. */
 
 import type { Slot } from '../compile/slot.ts';
 import type { Observation, ObservedSlot } from '../observe/observation.ts';
 import type { Candidate } from '../plan/comparison.ts';
-import { candidatesOf } from './candidates.ts';
-import type { Decision } from './decide.ts';
+import type { Choice } from './candidates.ts';
 import { type Context, promotableOn } from './fit.ts';
 import type { Placeable, Unit } from './placeable.ts';
 import type { ExplainedTarget, Target } from './placement.ts';
 import { isFixed, observedSlot } from './resource-placeables.ts';
 
-type Decisions = ReadonlyMap<Unit, Decision>;
+type Choices = ReadonlyMap<Unit, Choice>;
 
 /** What was decided for a slot. `node` is `null` if it does not run. */
 interface Decided extends Pick<ExplainedTarget, 'candidates' | 'promotion'> {
@@ -22,18 +21,18 @@ const UNDECIDED: Decided = { node: null, isPromoted: false, candidates: [], prom
 
 export function targetsOf(
   context: Context,
-  decisions: Decisions,
+  choices: Choices,
   slots: readonly Slot[],
   observation: Observation,
 ): ReadonlyMap<string, ExplainedTarget> {
-  const promotions = new Map(context.placeables.flatMap((placeable) => promotionsIn(context, decisions, placeable)));
+  const promotions = new Map(context.placeables.flatMap((placeable) => promotionsIn(context, choices, placeable)));
   const decided = new Map<string, Decided>();
   for (const unit of context.placeables.flatMap(({ units, promotes }) => (promotes ? [] : units))) {
-    const decision = decisions.get(unit);
-    if (!decision) continue;
-    const { chosen } = decision;
+    const choice = choices.get(unit);
+    if (!choice) continue;
+    const { chosen } = choice;
     const { isPromoted = false, promotion = null } = promotions.get(unit) ?? {};
-    for (const [member, candidates] of candidatesOf(decision, unit.members.length).entries()) {
+    for (const [member, candidates] of choice.candidates.entries()) {
       const name = chosen && member < chosen.running ? chosen.node.name : null;
       decided.set(unit.members[member]?.id ?? '', { node: name, isPromoted, candidates, promotion });
     }
@@ -51,13 +50,13 @@ export function targetsOf(
 /** Gives the promotions on each node to its best instances. Each other instance gets the comparison that its node lost last. */
 function promotionsIn(
   context: Context,
-  decisions: Decisions,
+  choices: Choices,
   { units, promotes }: Placeable,
 ): readonly (readonly [Unit, Pick<Decided, 'isPromoted' | 'promotion'>])[] {
   if (!promotes) return [];
   const comparisons = units.flatMap((unit) => {
-    const decision = decisions.get(unit);
-    return decision ? { node: decision.chosen?.node, candidates: candidatesOf(decision, 1)[0] ?? [] } : [];
+    const choice = choices.get(unit);
+    return choice ? { node: choice.chosen?.node, candidates: choice.candidates[0] ?? [] } : [];
   });
   return context.nodes.flatMap((node) => {
     const won = comparisons.filter((each) => each.node === node);
