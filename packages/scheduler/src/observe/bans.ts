@@ -53,7 +53,8 @@ function whyObsolete(model: ClusterModel, node: ObservedNode, slot: Slot, here: 
   const failures = here.flatMap((report) => report.failures);
   const latest = failures.at(-1);
   // Clearing the failures would end a block, which only an operator may do.
-  const mayBeCured = failures.every(({ onFail }) => onFail !== 'block') && ['start', 'monitor'].includes(latest?.record.operation ?? '');
+  const mayBeCured =
+    failures.every(({ onFail }) => onFail !== 'block') && ['start', 'monitor'].includes(latest?.record.operation ?? '');
   const hasChanged = latest && mayBeCured && hasOtherParameters(model, slot.primitive, node.attributes, latest.record);
   return hasChanged ? { code: 'changed-since-failure' } : null;
 }

@@ -107,7 +107,7 @@ function helpsWithoutHarm(view: View, home: Instance, reach: ReadonlySet<string>
     const placed = primitiveOf(configuration, resource);
     return (placed && serviceLayout(configuration).usersOf.get(topLevelOf(placed))) ?? [];
   };
-  const actions = planWithWaivers(view, view.model, [home]);
+  const actions = planWithWaivers(view, [home]);
   const comesUp = (name: string): boolean => actionsFor(actions, name).some(({ kind }) => makesRun(kind));
   if (!comesUp(home.resource) || !servicesOf(home.resource).some((id) => lacking(view, id).every(comesUp)))
     return false;

@@ -141,14 +141,12 @@ function harmOf(view: TrialView, actions: readonly GraphAction[]): Harm | null {
 const tryOut = (view: TrialView, attempts: readonly Attempt<StrandedService>[]): readonly GraphAction[] =>
   planWithWaivers(
     view,
-    { ...view.model, isBalancingPaused: true },
     attempts.flatMap(({ instances }) => instances),
   );
 
-/** Returns the actions of the plan for `model` if the failures of these instances are waived. */
+/** Returns the actions of the plan if the failures of these instances are waived. */
 export function planWithWaivers(
-  { schedule }: TrialView,
-  model: ClusterModel,
+  { model, schedule }: TrialView,
   instances: readonly Instance[],
 ): readonly GraphAction[] {
   const keyOf = ({ resource, node }: InstanceKey): string => `${resource} ${node}`;
