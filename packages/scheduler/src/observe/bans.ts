@@ -50,8 +50,11 @@ function whyObsolete(model: ClusterModel, node: ObservedNode, slot: Slot, here: 
   if (here.every(({ haveCountsExpired }) => haveCountsExpired)) return { code: 'failure-expired' };
   // The failure of a resource that is still there may be all that blocks it.
   if (slot.isRemoved) return here.every(({ state }) => state.kind !== 'failed') ? { code: 'removed' } : null;
+  // A failed replica may be stale, so only the manager clears its failures, which knows whether the primary is running.
+  if (slot.instance?.clone.isPromotable) return null;
   const failures = here.flatMap((report) => report.failures);
-  const latest = failures.at(-1);
+  // In a live cluster, the manager clears the other failures when it applies the change.
+  const latest = failures.findLast(({ record }) => isKeptFailure(record));
   // Clearing the failures would end a block, which only an operator may do.
   const mayBeCured =
     failures.every(({ onFail }) => onFail !== 'block') && ['start', 'monitor'].includes(latest?.record.operation ?? '');

@@ -48,12 +48,20 @@ it.each<[string, Situation, readonly string[]]>([
   ['a managed resource', {}, ['changed-since-failure']],
   ['no unmanaged one', { isObserved: true }, []],
   ['no blocked one', { isUnfenced: true }, []],
+  ['no replica, which may be stale', { clone: { promotable: 'true' } }, []],
 ])('new parameters clear the failures of %s', (_, more, reasons) => {
-  const operations = records('probe=1').map((record) => ({ ...record, digests: { all: 'former' } }));
-  const history = [{ node: 'a', resource: 'db', operations, earlierFailures: records('stop=1', 1) }];
-  const { obsoleteFailures } = observationOf({ ...counted(3), history, ...more });
-  expect(obsoleteFailures.map(({ reason }) => reason.code)).toEqual(reasons);
+  expect(obsoleteAfterChange('db_last_failure_0', more)).toEqual(reasons);
 });
+
+it("new parameters leave a live cluster's ordinary failures to the manager", () => {
+  expect(obsoleteAfterChange('db_monitor_0', {})).toEqual([]);
+});
+
+function obsoleteAfterChange(id: string, more: Situation): readonly string[] {
+  const operations = records('probe=1').map((record) => ({ ...record, id, digests: { all: 'former' } }));
+  const history = [{ node: 'a', resource: 'db', operations, earlierFailures: records('stop=1', 1) }];
+  return observationOf({ ...counted(3), history, ...more }).obsoleteFailures.map(({ reason }) => reason.code);
+}
 
 it.each<[string, Situation, string]>([
   ['a member runs resources', {}, 'online available'],
