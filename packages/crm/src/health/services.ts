@@ -434,7 +434,7 @@ function assessMember(
     return { ...OUTAGE, node: frozen.node, causeSeq, isSudden: false, cause };
   }
   const running = (activity?.instances ?? [])
-    .flatMap((each) => (isHealthy(each) ? each.activeOn : []))
+    .flatMap((each) => (isHealthy(each) ? each.activeOn.filter((name) => !each.suspectedOn.includes(name)) : []))
     .filter((name) => isNodeOnline(state, name) && !maintenanceOf(overrides, placed, name));
   const names = namesInState(configuration, placed);
   // An instance whose agent cannot be launched is not monitored, and may have died.

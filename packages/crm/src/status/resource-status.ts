@@ -145,8 +145,9 @@ function resourceStatus(
   const { state } = input;
   const { id, names, activity, operation } = subject;
   const seenOn = activity?.activeOn ?? [];
+  const suspectedOn = activity?.instances.flatMap((each) => each.suspectedOn) ?? [];
   const isKnown = (node: string): boolean =>
-    subject.monitoredOn.includes(node) && isRecordCurrent(input, subject, node);
+    subject.monitoredOn.includes(node) && !suspectedOn.includes(node) && isRecordCurrent(input, subject, node);
   const activeOn = seenOn.filter(isKnown);
   const promotedOn = activity?.promotedOn.filter(isKnown) ?? [];
   const instances = instancesOf(state, names);

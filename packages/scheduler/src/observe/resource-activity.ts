@@ -5,7 +5,7 @@
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { OperationRecord } from '../model/history.ts';
 import type { AssignedRole } from '../plan/schedule.ts';
-import type { Failure } from './instance-state.ts';
+import { type Failure, isActive } from './instance-state.ts';
 import { type LocatedSlot, locate } from './locate.ts';
 import type { Report } from './reports.ts';
 
@@ -24,6 +24,8 @@ export interface ResourceActivity {
   readonly role: AssignedRole;
   /** The nodes where the resource is active, even if failed. A lost node is included until it is confirmed down. */
   readonly activeOn: readonly string[];
+  /** Those of `activeOn` that have not reported the resource as active. A migration that was broken off may have left it there. */
+  readonly suspectedOn: readonly string[];
   readonly failure: PresentFailure | null;
   readonly managed: boolean;
   /** True if a failure blocks all actions on the resource until an operator cleans it up. */
@@ -40,10 +42,12 @@ export const resourceActivity = (model: ClusterModel): readonly ResourceActivity
 export function activityOf(located: LocatedSlot): ResourceActivity {
   const { slot, own, copies, control, isBlocked } = located;
   const failures = own.flatMap(presentFailure);
+  const isReportedOn = (name: string): boolean => own.some(({ node, state }) => node.name === name && isActive(state));
   return {
     resource: slot.id,
     role: shownRole(located),
     activeOn: copies.map(({ node }) => node),
+    suspectedOn: copies.flatMap(({ node, recovery }) => (recovery === null || isReportedOn(node) ? [] : node)),
     failure: failures.findLast(({ ignored }) => !ignored) ?? failures.at(-1) ?? null,
     managed: control === 'managed' && !isBlocked,
     blocked: isBlocked,
