@@ -24,6 +24,8 @@ export interface Affinity {
   readonly attribute: string | null;
   /** Whether the dependent's preferences and failures may move the primary. */
   readonly hasInfluence: boolean;
+  /** If true, a dependent that is already on a node may stay there without the primary. */
+  readonly isForStartOnly: boolean;
 }
 
 /** A resource that a constraint names, with the slot of its first primitive. A clone without instances has none. */
@@ -72,6 +74,7 @@ function configured(constraint: ColocationConstraint, dependent: Named, primary:
     score,
     attribute: nodeAttribute === '#uname' ? null : nodeAttribute,
     hasInfluence: influence,
+    isForStartOnly: false,
   });
   const { score } = constraint;
   // Every instance starts unpromoted, so a mandatory separation of that role applies to the instance as such.
@@ -84,11 +87,10 @@ function configured(constraint: ColocationConstraint, dependent: Named, primary:
 /** No node has this attribute, so all nodes are one location. */
 const ANYWHERE = '';
 
-/** An instance of an interleaved clone needs an instance of the clone before it on its own node. */
+/** An instance of an interleaved clone needs an instance of the clone before it on its own node, at least to start. */
 function interleaved(order: OrderConstraint, then: Named, first: Named): Affinity[] {
   const needsEach =
     order.kind === 'mandatory' &&
-    order.symmetrical !== false &&
     order.requireAll !== false &&
     order.firstAction === 'start' &&
     (order.thenAction === 'start' || (order.thenAction === 'promote' && isPromotable(then))) &&
@@ -103,6 +105,7 @@ function interleaved(order: OrderConstraint, then: Named, first: Named): Affinit
       score: INFINITY,
       attribute: null,
       hasInfluence: then.slot.isCritical,
+      isForStartOnly: order.symmetrical === false,
     },
   ];
 }

@@ -56,7 +56,7 @@ export function fitOn(context: Context, placeable: Placeable, unit: Unit, node: 
 export function brokenLinks(context: Context, placeable: Placeable, { members }: Unit, node: PlacementNode): Ban[] {
   const bans: Ban[] = [];
   for (const link of context.links.toPrimaries(placeable)) {
-    if (!isMandatory(link)) continue;
+    if (!isMandatory(link) || (link.isForStartOnly && members[0]?.activeOn.includes(node))) continue;
     // Nothing can take a fixed member away from a resource that it should avoid.
     const isBroken = isNeed(link)
       ? !isBeside(context, link, node)

@@ -24,7 +24,13 @@ function instanceLink(dependent: Placeable): Link | [] {
   if (!dependent.promotes) return [];
   const primary = dependent.promotes.clone;
   const member = primary.parts.length - 1;
-  const mandatory = { score: INFINITY, attribute: null, hasInfluence: true, isUnpromoted: false };
+  const mandatory = {
+    score: INFINITY,
+    attribute: null,
+    hasInfluence: true,
+    isForStartOnly: false,
+    isUnpromoted: false,
+  };
   return { kind: 'instance', source: primary.id, dependent, primary, member, ...mandatory };
 }
 
@@ -38,6 +44,7 @@ export const isJoining = (link: Link): boolean =>
   isNeed(link) &&
   link.attribute === null &&
   !link.isUnpromoted &&
+  !link.isForStartOnly &&
   link.dependent.units.length === 1 &&
   link.primary.units.length === 1;
 

@@ -70,7 +70,7 @@ export interface PromotionRating extends Rating {
 }
 
 /** Makes the place of `dependent` depend on that of `primary`. */
-export interface Link extends Pick<Affinity, 'source' | 'score' | 'attribute' | 'hasInfluence'> {
+export interface Link extends Pick<Affinity, 'source' | 'score' | 'attribute' | 'hasInfluence' | 'isForStartOnly'> {
   /** `instance` links a promoted role to the instances of its clone. */
   readonly kind: Affinity['kind'] | 'instance';
   readonly dependent: Placeable;

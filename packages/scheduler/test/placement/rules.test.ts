@@ -328,7 +328,17 @@ check('clones', [
     '| c d',
   ],
   [
-    'unless the prerequisite has a minimum',
+    'under an order that is not symmetrical, it needs one only to start',
+    {
+      resources: [clone('c'), clone('d')],
+      nodes: 3,
+      now: 'd | |',
+      constraints: [{ ...after('c', 'd'), symmetrical: false }, ban('c', 'n1'), ban('c', 'n2')],
+    },
+    'd | | c d',
+  ],
+  [
+    'it needs none if the prerequisite has a minimum',
     { resources: [clone('c', { 'clone-min': '1' }), clone('d')], constraints: [after('c', 'd'), ban('c', 'n1')] },
     'd | c d',
   ],
