@@ -290,7 +290,7 @@ describe('a clone', () => {
       'locate: promoted data, prefer: node-1, score: 100',
       'locate: promoted data, prefer: node-3, score: 9000',
       'locate: cache, prefer: node-1, score: 500',
-      'colocate: promoted data, with: cache',
+      'colocate: promoted data, with: cache, influence: false',
     ];
     const { log } = started([clone('cache', 'instances: 1'), promotable('interleave: false')], constraints, []).cluster;
     expect(log.filter((line) => line.startsWith('promote'))).toEqual(['promote data node-1']);
