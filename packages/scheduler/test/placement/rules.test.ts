@@ -335,7 +335,7 @@ check('clones', [
       now: 'd | |',
       constraints: [{ ...after('c', 'd'), symmetrical: false }, ban('c', 'n1'), ban('c', 'n2')],
     },
-    'd | | c d',
+    'd |  | c d',
   ],
   [
     'it needs none if the prerequisite has a minimum',
