@@ -212,7 +212,7 @@ describe('the errors of a command', () => {
   });
   const document = withMore(
     ['single: { agent: "ocf:heartbeat:Dummy", operations: { stop: { on-fail: block } } }'],
-    ['{ locate: single, prefer: node-1 }'],
+    ['{ locate: single, prefer: node-1 }', '{ locate: service, prefer: node-1, score: 10 }'],
   );
 
   function errorsOf(cluster: Scene, command: ClusterCommand): readonly string[] {
