@@ -10,7 +10,7 @@ import { allNodes, whyBanned, whyNowhere } from '../src/explain/diagnosis/places
 import { PlanIndex } from '../src/explain/diagnosis/plan-index.ts';
 import { plannedNodes } from '../src/explain/diagnosis/root-causes.ts';
 import { addScores, type ClusterModel, readCib, schedule } from '../src/index.ts';
-import { stripInstance } from '../src/state/names.ts';
+import { stripInstance } from '../src/model/names.ts';
 import { generateCluster } from '../tools/fuzz/generate.ts';
 import { hasCases, publishedCases } from './published-cases.ts';
 

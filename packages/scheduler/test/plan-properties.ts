@@ -15,7 +15,7 @@ import {
   settle,
 } from '../src/index.ts';
 import { configuredTree } from '../src/model/resource-tree.ts';
-import { withPresentSettings } from '../src/state/present-settings.ts';
+import { withPresentSettings } from '../src/settings/present-settings.ts';
 
 const ROUNDS_MAX = 5;
 

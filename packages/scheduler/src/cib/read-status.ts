@@ -44,14 +44,8 @@ function readDigests({ attributes }: XmlElement): ParameterDigests {
   return digests;
 }
 
-function readTransition(key: string | undefined): Pick<OperationRecord, 'transition'> & { readonly expected: number } {
-  const match = /^(-?\d+):(-?\d+):(-?\d+):(.*)$/.exec(key ?? '');
-  if (!match) return { expected: 0 };
-  return {
-    expected: Number(match[3]),
-    transition: { action: Number(match[1]), transition: Number(match[2]), uuid: match[4] as string },
-  };
-}
+/** A transition key has the form `ACTION:TRANSITION:EXPECTED-EXIT-CODE:UUID`. */
+const expectedExitCodeIn = (key = ''): number => Number(/^-?\d+:-?\d+:(-?\d+):/.exec(key)?.[1] ?? 0);
 
 const seconds = (text: string | undefined): number | undefined => {
   const value = Number.parseInt(text ?? '', 10);
@@ -62,9 +56,7 @@ function readRecord(element: XmlElement): OperationRecord {
   const { attributes } = element;
   const { migrate_source: migrateSource, migrate_target: migrateTarget } = attributes;
   const exitReason = attributes['exit-reason'];
-  const { expected, transition } = readTransition(
-    attributes['transition-key'] ?? attributes['transition-magic']?.split(';')[1],
-  );
+  const expected = expectedExitCodeIn(attributes['transition-key'] ?? attributes['transition-magic']?.split(';')[1]);
   const lastChangeMs = seconds(attributes['last-rc-change'] ?? attributes.last_rc_change);
   const record: Unfinished<OperationRecord> = {
     id: attributes.id ?? '',
@@ -81,7 +73,6 @@ function readRecord(element: XmlElement): OperationRecord {
   record.digests = readDigests(element);
   if (migrateSource !== undefined) record.migrateSource = migrateSource;
   if (migrateTarget !== undefined) record.migrateTarget = migrateTarget;
-  if (transition !== undefined) record.transition = transition;
   return record;
 }
 

@@ -5,7 +5,7 @@ import type { ClusterModel } from '../model/cluster-model.ts';
 import type { CloneModel, MetaAttributes, PrimitiveModel } from '../model/resource.ts';
 import { primitivesIn } from '../model/resource-tree.ts';
 import { INFINITY } from '../model/score.ts';
-import { metaDurationMs, metaFlag, metaNumber, metaScore } from '../state/meta.ts';
+import { metaDurationMs, metaFlag, metaNumber, metaScore } from '../settings/meta.ts';
 import type { CloneSettings, Slot } from './slot.ts';
 
 /** Far above any real clone. It keeps a hostile CIB from exhausting the memory. */

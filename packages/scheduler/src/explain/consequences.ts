@@ -1,8 +1,8 @@
 /** Predicts the effect of a change by comparing the plans with the change against the plans without it. */
 import { joinClauses, listed, t } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
+import { stripInstance } from '../model/names.ts';
 import type { Schedule, SummaryEntry, SummaryVerb } from '../plan/schedule.ts';
-import { stripInstance } from '../state/names.ts';
 import { causesToReasons } from './diagnosis/cause.ts';
 import { whyChanged } from './diagnosis/changes.ts';
 import { PlanIndex } from './diagnosis/plan-index.ts';

@@ -1,11 +1,11 @@
 /** Maps a configured resource ID to its parents, and to the primitives and instances that represent it in a plan. */
 import { indexBy } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
+import { stripInstance } from '../model/names.ts';
 import type { ResourceModel } from '../model/resource.ts';
 import { partsOf, primitivesIn } from '../model/resource-tree.ts';
+import { assignmentsOf, entriesNaming } from '../plan/lookups.ts';
 import type { ResourceAssignment, Schedule } from '../plan/schedule.ts';
-import { assignmentsOf, entriesNaming } from '../replay/lookups.ts';
-import { stripInstance } from '../state/names.ts';
 
 interface Lineages {
   readonly ofResources: ReadonlyMap<string, readonly ResourceModel[]>;

@@ -6,12 +6,12 @@
 import { joinClauses, listed, t } from '@nyx/foundation';
 import { resultWords } from '../history/result-words.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
+import { stripInstance } from '../model/names.ts';
 import { formatScore } from '../model/score.ts';
 import type { PresentFailure } from '../observe/resource-activity.ts';
 import type { Preference } from '../plan/comparison.ts';
+import { assignmentsOf, entriesNaming } from '../plan/lookups.ts';
 import type { ResourceAssignment, Schedule } from '../plan/schedule.ts';
-import { assignmentsOf, entriesNaming } from '../replay/lookups.ts';
-import { stripInstance } from '../state/names.ts';
 import { type Cause, causesToReasons } from './diagnosis/cause.ts';
 import { whyChanged } from './diagnosis/changes.ts';
 import { withoutNodes } from './diagnosis/failover.ts';

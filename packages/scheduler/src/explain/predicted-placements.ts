@@ -1,10 +1,10 @@
 /** Predicts where each resource runs once the cluster has settled, and whether its clients notice the way there. */
 import type { ClusterModel } from '../model/cluster-model.ts';
+import { stripInstance } from '../model/names.ts';
 import { configuredTree } from '../model/resource-tree.ts';
 import { resourceActivity } from '../observe/resource-activity.ts';
 import type { ActionKind } from '../plan/schedule.ts';
 import { type Settled, settle } from '../simulate/settle.ts';
-import { stripInstance } from '../state/names.ts';
 
 interface Place {
   readonly node: string;

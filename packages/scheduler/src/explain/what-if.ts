@@ -2,7 +2,7 @@
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { Schedule } from '../plan/schedule.ts';
 import { schedule } from '../schedule.ts';
-import { withPresentSettings } from '../state/present-settings.ts';
+import { withPresentSettings } from '../settings/present-settings.ts';
 import { assume } from './assumption.ts';
 import { membersOf } from './members.ts';
 import { predictPlacements } from './predicted-placements.ts';

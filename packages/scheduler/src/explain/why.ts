@@ -7,10 +7,10 @@
 
 import { NyxError, t } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
+import { stripInstance } from '../model/names.ts';
 import { configuredTree } from '../model/resource-tree.ts';
 import type { ResourceAssignment } from '../plan/schedule.ts';
 import { requireNode, unknownName } from '../simulate/model-names.ts';
-import { stripInstance } from '../state/names.ts';
 import { memberReasons, promotionReasons } from './candidates.ts';
 import { causesToReasons, remedyOf } from './diagnosis/cause.ts';
 import { type Diagnosis, diagnose, diagnoseAbsence } from './diagnosis/diagnose.ts';

@@ -1,12 +1,12 @@
 /** Formats parts of a plan as text for operators. */
 
 import { formatDuration, listedInFull, t, translated } from '@nyx/foundation';
+import { stripInstance } from '../model/names.ts';
 import type { PlainReasonCode, PlanReason } from '../model/plan-reason.ts';
 import type { Ban, Preference } from '../plan/comparison.ts';
 import type { GraphAction, ResourceAssignment, Schedule, SummaryEntry } from '../plan/schedule.ts';
 import { calendarFields } from '../rules/calendar.ts';
 import { isKnownTimeZone, type TimeZone, utcOffsetMs } from '../rules/time-zone.ts';
-import { stripInstance } from '../state/names.ts';
 import type { DescribedEntry } from './reasons.ts';
 
 /** Drops the few milliseconds that are added to distinguish two monitors with the same interval. */

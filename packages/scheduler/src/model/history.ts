@@ -53,8 +53,6 @@ export interface OperationRecord {
   /** For a live migration: the source node. `migrateTarget` is the target node. */
   readonly migrateSource?: string;
   readonly migrateTarget?: string;
-  /** The transition that started the operation. Used to order records that their call IDs cannot order. */
-  readonly transition?: { readonly uuid: string; readonly transition: number; readonly action: number };
 }
 
 /**

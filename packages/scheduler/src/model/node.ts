@@ -1,5 +1,5 @@
 /**
- * A node as input to the scheduler. The code in `state/` derives whether it may run resources and whether it must be
+ * A node as input to the scheduler. The code in `observe/nodes.ts` derives whether it may run resources and whether it must be
  * fenced.
  */
 import type { PlanReason } from './plan-reason.ts';

@@ -3,7 +3,7 @@
 import { type CompiledResource, instanceSlot, removedSlot } from '../compile/resources.ts';
 import type { CloneSettings, Slot } from '../compile/slot.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
-import { stripInstance } from '../state/names.ts';
+import { stripInstance } from '../model/names.ts';
 import { isActive } from './instance-state.ts';
 import { type Entry, entriesIn, type Report, readReport } from './reports.ts';
 

@@ -7,7 +7,7 @@ import type { ClusterModel } from '../model/cluster-model.ts';
 import type { OperationRecord } from '../model/history.ts';
 import type { PlanReason } from '../model/plan-reason.ts';
 import { addScores } from '../model/score.ts';
-import { hasOtherParameters } from '../state/digests.ts';
+import { hasOtherParameters } from '../settings/digests.ts';
 import type { LocatedSlot } from './locate.ts';
 import type { FailureBan, ObservedNode, ObsoleteFailure } from './observation.ts';
 import { configuredOnFail } from './on-fail.ts';

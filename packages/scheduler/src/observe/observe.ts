@@ -3,9 +3,9 @@
 import { isFenceDevice } from '../compile/settings.ts';
 import type { Slot } from '../compile/slot.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
+import { compareNames } from '../model/names.ts';
 import { parseScore } from '../model/score.ts';
-import { compareNames } from '../state/names.ts';
-import { nextSettingsChange } from '../state/present-settings.ts';
+import { nextSettingsChange } from '../settings/present-settings.ts';
 import { type FailureEffects, failureEffects, multipleActiveBans } from './bans.ts';
 import { isActive, isFoundOff } from './instance-state.ts';
 import { type LocatedCluster, type LocatedSlot, locate } from './locate.ts';

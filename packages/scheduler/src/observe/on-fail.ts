@@ -5,7 +5,7 @@ import type { OperationRecord } from '../model/history.ts';
 import type { NodeModel } from '../model/node.ts';
 import type { OnFail } from '../model/on-fail.ts';
 import type { OperationModel, PrimitiveModel } from '../model/resource.ts';
-import { defaultOnFail } from '../state/operations.ts';
+import { defaultOnFail } from '../settings/operations.ts';
 
 type OperationName = Pick<OperationRecord, 'operation' | 'intervalMs'>;
 

@@ -5,7 +5,7 @@ import { isKeptFailure } from '../history/record-result.ts';
 import { isProbe } from '../history/result-meaning.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { OperationRecord } from '../model/history.ts';
-import { changeSince } from '../state/digests.ts';
+import { changeSince } from '../settings/digests.ts';
 import { isActive, type Result } from './instance-state.ts';
 import type { NodeRecords, ObservedNode } from './observation.ts';
 import type { Report } from './reports.ts';

@@ -4,9 +4,9 @@ import type { Slot } from '../compile/slot.ts';
 import { judgeResult, sortRecords } from '../history/result-meaning.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { FailCount, InFlightAction, OperationRecord, ResourceHistory } from '../model/history.ts';
+import { compareNames } from '../model/names.ts';
 import type { NodeModel } from '../model/node.ts';
 import { ON_FAIL_POLICIES } from '../model/on-fail.ts';
-import { compareNames } from '../state/names.ts';
 import {
   type Failure,
   type InstanceState,

@@ -1,10 +1,10 @@
 /** Describes the nodes for the placement. The health scores follow "Node health" in `docs/reference/configuration.md`. */
 
 import type { ClusterModel } from '../model/cluster-model.ts';
+import { compareNames } from '../model/names.ts';
 import type { ClusterOptions } from '../model/options.ts';
 import { addScores, INFINITY, parseScore } from '../model/score.ts';
 import type { Observation } from '../observe/observation.ts';
-import { compareNames } from '../state/names.ts';
 import type { PlacementNode } from './placeable.ts';
 
 /** A node with what it means for every resource. */

@@ -6,7 +6,7 @@ import type { ClusterModel } from '../model/cluster-model.ts';
 import { INFINITY } from '../model/score.ts';
 import type { ObservedSlot } from '../observe/observation.ts';
 import type { Ban, Preference } from '../plan/comparison.ts';
-import { metaFlag } from '../state/meta.ts';
+import { metaFlag } from '../settings/meta.ts';
 import type { RatedNode } from './nodes.ts';
 import { type Member, NEUTRAL, type PlacementNode, type Rating, sumOf } from './placeable.ts';
 

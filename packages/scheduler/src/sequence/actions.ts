@@ -1,8 +1,8 @@
 /** Turns the steps and their waits into the transition graph. */
 
 import type { ActionKind, GraphAction, GraphEdge, TransitionGraph } from '../plan/schedule.ts';
-import { digestsFor, parametersOn } from '../state/digests.ts';
-import { settingsOf } from '../state/operations.ts';
+import { digestsFor, parametersOn } from '../settings/digests.ts';
+import { settingsOf } from '../settings/operations.ts';
 import type { Situation } from './situation.ts';
 import { entryOf, recordedName } from './slot-state.ts';
 import { isInFlight, type SlotStep, type Step } from './step.ts';

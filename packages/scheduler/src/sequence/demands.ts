@@ -9,7 +9,7 @@ import type { ClusterModel } from '../model/cluster-model.ts';
 import type { PlanReason } from '../model/plan-reason.ts';
 import type { ResourceAgent } from '../model/resource.ts';
 import type { ObservedNode } from '../observe/observation.ts';
-import { changeSince, type ParameterChange } from '../state/digests.ts';
+import { changeSince, type ParameterChange } from '../settings/digests.ts';
 import type { Situation } from './situation.ts';
 import { entryOf, isLost, type ReachedCopy, type SlotState } from './slot-state.ts';
 

@@ -6,7 +6,7 @@ import type { ClusterModel } from '../model/cluster-model.ts';
 import type { OperationRecord } from '../model/history.ts';
 import type { OperationModel, Role } from '../model/resource.ts';
 import type { ObservedNode } from '../observe/observation.ts';
-import { changeSince } from '../state/digests.ts';
+import { changeSince } from '../settings/digests.ts';
 import type { SlotPlans } from './prerequisite.ts';
 import type { Situation } from './situation.ts';
 import type { SlotPlan } from './slot-plan.ts';

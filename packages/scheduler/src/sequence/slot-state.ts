@@ -5,10 +5,10 @@ import type { Slot } from '../compile/slot.ts';
 import { OCF } from '../history/result-meaning.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { InFlightAction } from '../model/history.ts';
+import { stripInstance } from '../model/names.ts';
 import type { Copy, Observation, ObservedNode, ObservedSlot } from '../observe/observation.ts';
 import type { Target } from '../place/placement.ts';
-import { entriesNaming } from '../replay/lookups.ts';
-import { stripInstance } from '../state/names.ts';
+import { entriesNaming } from '../plan/lookups.ts';
 import type { Situation } from './situation.ts';
 import { onNode, planned, type SlotStep } from './step.ts';
 

@@ -2,9 +2,9 @@
 import { type EndedOperation, forgetFailures } from '../history/record-result.ts';
 import { judgeResult } from '../history/result-meaning.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
+import { stripInstance } from '../model/names.ts';
 import type { NodeModel } from '../model/node.ts';
 import type { GraphAction } from '../plan/schedule.ts';
-import { stripInstance } from '../state/names.ts';
 import { withoutNodeState } from './forget-node.ts';
 import type { OperationOutcome } from './injection.ts';
 import { findPrimitive } from './model-names.ts';

@@ -6,9 +6,9 @@
 import { assertNever } from '@nyx/foundation';
 import { cloneSettings } from '../compile/settings.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
+import { stripInstance } from '../model/names.ts';
 import type { NodeModel } from '../model/node.ts';
 import { changeResource } from '../model/resource-tree.ts';
-import { stripInstance } from '../state/names.ts';
 import { withoutNodeState } from './forget-node.ts';
 import type { InjectedNodeState, Injection, OperationOutcome } from './injection.ts';
 import { findPrimitive, requireNode, requirePrimitive } from './model-names.ts';

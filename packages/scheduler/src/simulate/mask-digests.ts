@@ -2,9 +2,9 @@
 import { attributesOf } from '../compile/node-attributes.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { OperationRecord, ResourceHistory } from '../model/history.ts';
+import { stripInstance } from '../model/names.ts';
 import { primitivesIn } from '../model/resource-tree.ts';
-import { changeSince } from '../state/digests.ts';
-import { stripInstance } from '../state/names.ts';
+import { changeSince } from '../settings/digests.ts';
 
 /** Differs from every real digest. */
 const CHANGED = 'changed';

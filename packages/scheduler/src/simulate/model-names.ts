@@ -2,9 +2,9 @@
 
 import { NyxError, nearestWord, t } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
+import { stripInstance } from '../model/names.ts';
 import type { CloneModel, PrimitiveModel } from '../model/resource.ts';
 import { primitivesIn } from '../model/resource-tree.ts';
-import { stripInstance } from '../state/names.ts';
 
 /** A configured primitive, and the clone that contains it, if any. */
 export interface ConfiguredPrimitive {

@@ -5,11 +5,11 @@ import { controlOf, targetRoleOf } from '../compile/settings.ts';
 import type { CloneSettings, Slot } from '../compile/slot.ts';
 import { judgeResult } from '../history/result-meaning.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
+import { compareNames } from '../model/names.ts';
 import type { CloneModel, MetaAttributes } from '../model/resource.ts';
 import { type LocatedSlot, locate } from '../observe/locate.ts';
 import { contactWith } from '../observe/nodes.ts';
 import { activityOf } from '../observe/resource-activity.ts';
-import { compareNames } from '../state/names.ts';
 import type {
   ClusterStatus,
   CollectiveStatus,

@@ -15,10 +15,10 @@ import {
   type PrimitiveModel,
   type ResourceModel,
 } from '../../src/index.ts';
+import { stripInstance } from '../../src/model/names.ts';
 import { primitivesIn } from '../../src/model/resource-tree.ts';
 import { observe } from '../../src/observe/observe.ts';
 import { place } from '../../src/place/place.ts';
-import { stripInstance } from '../../src/state/names.ts';
 import { member } from '../models.ts';
 
 export const MUST = INFINITY;

@@ -1,5 +1,5 @@
 /** Writes the CIB XML for the benchmark clusters. The output is deterministic. */
-import { digestOf } from '../../src/state/digests.ts';
+import { digestOf } from '../../src/settings/digests.ts';
 
 export interface CibParts {
   readonly nodes: readonly string[];

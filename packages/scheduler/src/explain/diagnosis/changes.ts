@@ -4,9 +4,9 @@
  */
 
 import { listed, t } from '@nyx/foundation';
+import { stripInstance } from '../../model/names.ts';
 import type { PlanReason } from '../../model/plan-reason.ts';
 import type { ResourceAssignment, SummaryEntry } from '../../plan/schedule.ts';
-import { stripInstance } from '../../state/names.ts';
 import { reasonWords } from '../words.ts';
 import { type Cause, mergeCauses, plainCause, remedy } from './cause.ts';
 import { failureCause, failureOn } from './failures.ts';

@@ -1,7 +1,7 @@
 /** Diagnoses a resource: reports that it is healthy, or reports its most serious problem with the causes. */
 import { listed, t } from '@nyx/foundation';
+import { stripInstance } from '../../model/names.ts';
 import type { ResourceAssignment } from '../../plan/schedule.ts';
-import { stripInstance } from '../../state/names.ts';
 import { anyWeighed, type Cause, mergeCauses } from './cause.ts';
 import { whyChanged } from './changes.ts';
 import { whyNoFailover } from './failover.ts';

@@ -1,8 +1,8 @@
 /** Describes in one sentence where a resource runs and what the plan will do with it. */
 
 import { joinClauses, listed, listedInFull, t } from '@nyx/foundation';
+import { stripInstance } from '../../model/names.ts';
 import type { ResourceAssignment, SummaryEntry, SummaryVerb } from '../../plan/schedule.ts';
-import { stripInstance } from '../../state/names.ts';
 import type { PlanIndex } from './plan-index.ts';
 
 /** The nodes on which a resource runs, and the nodes on which it is promoted. */

@@ -5,9 +5,9 @@
  */
 import { assertNever, listed, t } from '@nyx/foundation';
 import type { ColocationConstraint } from '../../model/constraint.ts';
+import { stripInstance } from '../../model/names.ts';
 import type { Ban, Candidate, LostBy } from '../../plan/comparison.ts';
 import type { ResourceAssignment } from '../../plan/schedule.ts';
-import { stripInstance } from '../../state/names.ts';
 import { type Cause, mergeCauses, plainCause, remedy } from './cause.ts';
 import { failureCause, failureOn, failuresBehind } from './failures.ts';
 import { forbiddingLocation, notLookedFor } from './locations.ts';

@@ -1,10 +1,10 @@
 /** Puts the placement's comparison into words: the step in which an allowed node fell behind the chosen one. */
 
 import { assertNever, listed, t } from '@nyx/foundation';
+import { stripInstance } from '../../model/names.ts';
 import { formatScore, INFINITY } from '../../model/score.ts';
 import type { Candidate, LostBy, Preference } from '../../plan/comparison.ts';
 import type { ResourceAssignment } from '../../plan/schedule.ts';
-import { stripInstance } from '../../state/names.ts';
 import { preferenceWords } from '../words.ts';
 import { type Cause, mergeCauses, plainCause, remedy } from './cause.ts';
 import { moveRemedy, preferringLocation } from './locations.ts';

@@ -4,7 +4,7 @@
  */
 import { listed, t } from '@nyx/foundation';
 import type { OverrideModel } from '../../model/cluster-model.ts';
-import { stripInstance } from '../../state/names.ts';
+import { stripInstance } from '../../model/names.ts';
 import type { Remedy } from '../reasons.ts';
 import { writtenMomentWords } from '../words.ts';
 import { type Cause, plainCause, remedy } from './cause.ts';

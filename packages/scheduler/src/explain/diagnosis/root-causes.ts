@@ -1,10 +1,10 @@
 /** Root causes that rule out a node: instance limits, negative scores, node capacity and node health. */
 
 import { joinClauses, listed, t } from '@nyx/foundation';
+import { stripInstance } from '../../model/names.ts';
 import { formatScore, parseScore } from '../../model/score.ts';
 import type { Ban } from '../../plan/comparison.ts';
 import type { ResourceAssignment } from '../../plan/schedule.ts';
-import { stripInstance } from '../../state/names.ts';
 import { banWords } from '../words.ts';
 import { type Cause, plainCause, remedy } from './cause.ts';
 import type { PlanIndex } from './plan-index.ts';

@@ -1,8 +1,8 @@
 /** Explains why the cluster takes no action on a resource: it is unmanaged or blocked, or its failure is ignored. */
 import { listed, t } from '@nyx/foundation';
+import { stripInstance } from '../../model/names.ts';
 import { resourceActivity } from '../../observe/resource-activity.ts';
 import type { ResourceAssignment } from '../../plan/schedule.ts';
-import { stripInstance } from '../../state/names.ts';
 import { type Cause, mergeCauses, plainCause, remedy } from './cause.ts';
 import { failureCause, failureOn, type NodeFailure } from './failures.ts';
 import { nodeUnavailableCause } from './nodes.ts';

@@ -1,8 +1,8 @@
 /** Finds the entries of a model or a plan that concern one resource, without reading the entries of all others. */
 
 import { indexBy } from '@nyx/foundation';
-import type { ResourceAssignment, Schedule } from '../plan/schedule.ts';
-import { stripInstance } from '../state/names.ts';
+import { stripInstance } from '../model/names.ts';
+import type { ResourceAssignment, Schedule } from './schedule.ts';
 
 /** Returns the entries of a primitive and of all its instances. The key is an ID without an instance number. */
 export const entriesOf = indexBy(
