@@ -134,7 +134,7 @@ export function missingPlacement(wanted: PlacementRequest, existing: readonly Dr
   const unknown = `The device, port and node ID of ${name} are unknown`;
   if (peer.layouts === null)
     throw new NyxError('NYX_CLI_DISK_FAILED', `${unknown}, because ${peer.node} does not answer.`, {
-      remedy: `Start ${peer.node}, wait until nyxctl status shows it as online, and repeat the command.`,
+      remedy: `Start ${peer.node}, wait until it is online, and repeat the command.`,
     });
   const expected = expectedByPeer(wanted);
   if (expected === null && !isInUse) return newPlacement(addresses, [...existing, ...peer.layouts]);
@@ -143,17 +143,17 @@ export function missingPlacement(wanted: PlacementRequest, existing: readonly Dr
       remedy: `Put /etc/drbd.d/${name}.res back on ${peer.node} from your backup, and repeat the command.`,
     });
   const own = expected.endpoints.find(({ address }) => address !== peer.address);
-  const rival = existing.find(
+  const conflicting = existing.find(
     (layout) =>
       ownSections(layout, wanted).some(({ minors }) => minors.includes(expected.minor)) ||
       (own && sectionsAt(layout, own.address).some(({ port }) => port === own.port)),
   );
-  if (!rival) return expected;
+  if (!conflicting) return expected;
   throw new NyxError(
     'NYX_CLI_FILE_EXISTS',
-    `${peer.node} expects ${name} to have ${describe(expected)}, but the DRBD resource ${rival.name} has that device or port here.`,
+    `${peer.node} expects ${name} to have ${describe(expected)}, but the DRBD resource ${conflicting.name} has that device or port here.`,
     {
-      remedy: `If no volume uses this host's resource file of ${rival.name}, delete it. Otherwise correct it. Then repeat the command.`,
+      remedy: `If no volume uses this host's resource file of ${conflicting.name}, delete it. Otherwise correct it. Then repeat the command.`,
     },
   );
 }

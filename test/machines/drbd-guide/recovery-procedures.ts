@@ -50,7 +50,7 @@ async function continueAlone(survivor: Guest, lost: Guest): Promise<void> {
 }
 
 async function discardChanges(discarded: Guest, kept: Guest): Promise<void> {
-  await checkProblem(kept, /split brain.*back up its disk first.*--discard-my-data/);
+  await checkProblem(kept, /split brain.*back up its disk before.*--discard-my-data/);
   await enter(discarded, `test -b "$(${inline('drbdadm sh-ll-dev data')})"`);
   await enter(discarded, block('on the node whose changes you discard'));
   if (await hasDrbdState(kept, 'cs:StandAlone')) await enter(kept, block('on the other node, if it is StandAlone'));

@@ -124,7 +124,7 @@ function splitBrainWarnings(
     warning(
       'NYX_CLUSTER_DATA_PARTED',
       t`replication of ${resource} has stopped, possibly after a split brain: ${listedInFull(changes)}`,
-      t`Choose the node whose changes you discard (it must not be promoted), and back up its disk first. Any reconnection can erase those changes, also after a reboot or a standby. Then, on that node, run: drbdadm disconnect ${name}; drbdadm connect --discard-my-data ${name}. On the other node, run: drbdadm connect ${name}`,
+      t`Choose the node whose changes you discard (it must not be promoted), and back up its disk before you reconnect. Any reconnection can erase those changes, also after a reboot or a standby. Then, on that node, run: drbdadm disconnect ${name}; drbdadm connect --discard-my-data ${name}. On the other node, run: drbdadm connect ${name}`,
     ),
   ];
 }

@@ -34,7 +34,7 @@ export function locate(written: ClusterModel): LocatedCluster {
   const located = attributeHistory(model, resources).map((reported) => {
     const { copies, migration } = copiesOf(model, reported.slot, reported.own);
     const isMultipleActive =
-      copies.length > 1 && migration?.stage !== 'sent' && rivalsOf(model, reported.slot, copies) > 1;
+      copies.length > 1 && migration?.stage !== 'sent' && competingCopies(model, reported.slot, copies) > 1;
     return { reported, copies, migration, isMultipleActive };
   });
   // The operator is to decide where the service runs, so the other members of its group wait too.
@@ -53,7 +53,7 @@ export function locate(written: ClusterModel): LocatedCluster {
 }
 
 /** Counts the copies that must not run together. One that may start without fencing does not compete with unreachable ones. */
-function rivalsOf({ nodes }: ClusterModel, slot: Slot, copies: ObservedSlot['copies']): number {
+function competingCopies({ nodes }: ClusterModel, slot: Slot, copies: ObservedSlot['copies']): number {
   if (!slot.ignoresLostNodes) return copies.length;
   return copies.filter((copy) => nodes.some((node) => node.name === copy.node && contactWith(node) === 'online'))
     .length;

@@ -50,17 +50,17 @@ function awaitsScore(context: Context, link: Link, node: PlacementNode): boolean
 }
 
 /**
- * Returns `leader` and then the affected placeables, in the order of their decisions. With the scope `service`, only those of the
- * leader's service. A chain of resources that avoid each other is followed for one step.
+ * Returns `decided` and then the affected placeables, in the order of their decisions. With the scope `service`, only those of the
+ * same service. A chain of resources that avoid each other is followed for one step.
  */
 export function affectedBy(
   context: Context,
-  leader: Placeable,
+  decided: Placeable,
   unit: Unit,
   scope: 'all' | 'service',
 ): readonly Affected[] {
   const { allocation, links, ranks, disregarded } = context;
-  const service = ranks.get(leader)?.service;
+  const service = ranks.get(decided)?.service;
   const isOpen = (placeable: Placeable): boolean =>
     allocation.isWaiting(placeable) &&
     !disregarded.get(unit)?.has(placeable) &&
@@ -70,7 +70,7 @@ export function affectedBy(
       .flatMap((placeable) => links.toDependents(placeable).filter(counts))
       .map(({ dependent }) => dependent);
   const withNeeds = (placeables: readonly Placeable[], counts: (link: Link) => boolean): ReadonlySet<Placeable> =>
-    closure([leader, ...placeables.filter(isOpen)], (placeable) =>
+    closure([decided, ...placeables.filter(isOpen)], (placeable) =>
       [
         ...followers([placeable], (link) => isNeed(link) && counts(link)),
         ...links.toPrimaries(placeable).flatMap((link) => (isJoining(link) ? link.primary : [])),
@@ -82,7 +82,7 @@ export function affectedBy(
   const dependents = withNeeds([], (link) => hasInfluence(link) && !link.isUnpromoted);
   const avoiding = followers(dependents, (link) => hasInfluence(link) && (link.score <= -INFINITY || isNeed(link)));
   const heard = withNeeds([...dependents, ...avoiding], hasInfluence);
-  // Without influence, a resource outside the service matters only to a leader that needs a new node.
+  // Without influence, a resource outside the service matters only to one that needs a new node.
   const canStay = unit.currentNode !== null;
   const all = withNeeds(
     [...heard, ...(canStay ? [] : followers(heard, () => true))],
@@ -90,11 +90,11 @@ export function affectedBy(
   );
 
   const positionOf = (placeable: Placeable): number =>
-    placeable === leader ? -1 : (ranks.get(placeable)?.position ?? 0);
+    placeable === decided ? -1 : (ranks.get(placeable)?.position ?? 0);
   return [...all]
     .sort((left, right) => positionOf(left) - positionOf(right))
     .map((placeable) => {
-      if (placeable === leader) return alone(placeable);
+      if (placeable === decided) return alone(placeable);
       const isOfService = service?.has(placeable) === true;
       const needs = links.toPrimaries(placeable).filter((link) => isNeed(link) && link.kind !== 'instance');
       return {

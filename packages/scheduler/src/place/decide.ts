@@ -66,15 +66,15 @@ export class Decider {
 
   /** Returns `null` if the effort runs out, because complete forecasts cannot be compared with partial ones. */
   #forecasts(allowed: readonly Fit[], affected: readonly Affected[], scope: Scope): readonly Forecast[] | null {
-    const [leader, ...others] = affected;
-    if (!leader) return [];
+    const [decided, ...others] = affected;
+    if (!decided) return [];
     const { allocation, ranks } = this.#context;
     const forecasts: Forecast[] = [];
     for (const fit of allowed) {
-      const outcomes = [outcomeOf(leader, [fit], fit.node)];
+      const outcomes = [outcomeOf(decided, [fit], fit.node)];
       forecasts.push({ fit, outcomes });
       if (others.length === 0) continue;
-      allocation.set(leader.placeable, fit.unit, fit);
+      allocation.set(decided.placeable, fit.unit, fit);
       for (const each of others) {
         const units = this.#effort < EFFORT_MAX ? (ranks.get(each.placeable)?.units ?? []) : [];
         const fits = units.map((unit) => this.#tryOut(each.placeable, unit, fit.node, scope));
@@ -82,7 +82,7 @@ export class Decider {
       }
       for (const { placeable } of others)
         for (const unit of placeable.units) allocation.set(placeable, unit, 'waiting');
-      allocation.set(leader.placeable, fit.unit, null);
+      allocation.set(decided.placeable, fit.unit, null);
       if (this.#effort >= EFFORT_MAX) return null;
     }
     return forecasts;

@@ -91,7 +91,7 @@ export class WritingAgents implements ManagedChecker {
       this.#open.delete(writeId);
       if (!written || refusal !== null) continue;
       written.isAnswered = true;
-      written.mayBeOverruled = written.change.scope === 'permanent' && this.#hasRival(host);
+      written.mayBeOverruled = written.change.scope === 'permanent' && this.#isPartitioned(host);
       if (this.#latest.get(`${host.name} ${written.change.scope}`) === written) this.#compare(host, written);
     }
   }
@@ -109,7 +109,7 @@ export class WritingAgents implements ManagedChecker {
   }
 
   /** Whether the host continues without a node that it has lost and not fenced, and that may continue too. */
-  #hasRival({ manager }: ManagedHost): boolean {
+  #isPartitioned({ manager }: ManagedHost): boolean {
     if (manager?.core.configuration?.fencing.enabled !== false) return false;
     const { nodes, primary } = manager.core.state;
     const isLost = (name: string): boolean => nodes.some((node) => node.name === name && node.condition === 'lost');
