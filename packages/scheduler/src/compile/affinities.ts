@@ -80,7 +80,9 @@ function configured(constraint: ColocationConstraint, dependent: Named, primary:
   // Every instance starts unpromoted, so a mandatory separation of that role applies to the instance as such.
   if (ownRole !== 'Unpromoted' || score <= -INFINITY) return [affinity(ownRole === 'Promoted' ? ownRole : null, score)];
   // Otherwise "unpromoted with X" means "promoted apart from X". If it is mandatory, the clone also needs X to run at all.
-  const needed = score >= INFINITY ? [{ ...affinity(null, score), attribute: ANYWHERE }] : [];
+  // If X is named with a role, each instance needs that role beside it.
+  const need = affinity(null, score);
+  const needed = score >= INFINITY ? [need.primary.role === null ? { ...need, attribute: ANYWHERE } : need] : [];
   return [affinity('Promoted', -score), ...needed];
 }
 

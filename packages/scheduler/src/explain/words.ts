@@ -87,6 +87,8 @@ const BANS: Readonly<Record<Ban['kind'], (source: string) => string>> = {
   'negative-total': (total) => t`the total score is negative (${total})`,
   'no-promotion-score': () => t`no promotion score was set`,
   'role-in-doubt': (slot) => t`${stripInstance(slot)} may still be promoted on another node`,
+  'quorum-freeze': () => t`this partition has no quorum, so it promotes no other instance (no-quorum-policy is freeze)`,
+  'negative-priority': (id) => t`${id} is in a cloned group and has a negative priority`,
   colocation: (id) => t`constraint ${id}`,
   interleave: (id) => t`the clone that must start first does not run on that node (constraint ${id})`,
   instance: (clone) => t`${clone} does not run on that node`,

@@ -85,9 +85,11 @@ function bansOfNode(model: ClusterModel, slot: Slot, node: string, here: readonl
     .flatMap(({ failures }) => failures)
     .find(({ record, onFail, predatesProbe }) => isHardError(record) && onFail !== 'ignore' && !predatesProbe);
   if (hard) bans.push({ node, role: null, cause: 'hard-error', reason: failedOperation(slot, node, hard.record) });
+  // A replica that has failed may be stale, so setting `on-fail: ignore` afterward does not lift its ban.
+  const isReplica = slot.instance?.clone.isPromotable === true;
   const counts = here
     .flatMap(({ failCounts, haveCountsExpired }) => (haveCountsExpired ? [] : failCounts))
-    .filter((count) => configuredOnFail(model, slot.primitive, count) !== 'ignore');
+    .filter((count) => isReplica || configuredOnFail(model, slot.primitive, count) !== 'ignore');
   const total = counts.reduce((sum, { count }) => addScores(sum, count), 0);
   if (total >= slot.migrationThreshold && !counts.every(({ isWaived }) => isWaived))
     bans.push({ node, role: null, cause: 'threshold', reason: { code: 'failure', node } });

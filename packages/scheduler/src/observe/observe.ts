@@ -78,8 +78,8 @@ export function observeNodes(located: LocatedCluster): Observation['nodes'] {
     }
     seen.add(shared);
   }
-  // Fencing only serves the recovery of managed resources.
-  const isUseful = slots.some(({ control }) => control === 'managed');
+  // Fencing only serves the recovery of managed resources. One that only its node's maintenance mode holds still counts.
+  const isUseful = slots.some(({ slot }) => slot.control === 'managed');
   const canFence = model.options.fencingEnabled && hasFenceDevice(located) && isUseful;
   return new Map(
     model.nodes

@@ -1,7 +1,7 @@
 /**
  * The placement: decides where each slot should be, and in which role. `docs/reference/scheduling.md` states its rules.
  *
- * It considers neither quorum nor whether a start can happen yet. Both are matters of the sequence.
+ * Whether a start can happen yet is a matter of the sequence. So is quorum, except that a frozen partition keeps its promotions.
  */
 
 import { compileAffinities } from '../compile/affinities.ts';

@@ -43,6 +43,11 @@ const promotedOn = ({ members }: ResourceUnit, orInDoubt: boolean): readonly Pla
   ),
 ];
 
+/** True if the instance is promoted on the node, even if it has failed there, and nothing has tried to demote it. */
+const holdsRole = (instance: ResourceUnit, node: PlacementNode): boolean =>
+  promotedOn(instance, true).includes(node) &&
+  !instance.members.some(({ observed }) => observed.copies.some(({ hasFailedDemotion }) => hasFailedDemotion));
+
 const hasFixedMember = ({ members }: ResourceUnit): boolean => members.some(({ isFixed }) => isFixed);
 
 /** Returns a unit for each promotion that the cluster cannot change, and for as many others as `maximum` leaves. */
@@ -98,12 +103,20 @@ function ratingOf(
   if (members.some(({ slot }) => slot.targetRole === 'Unpromoted')) {
     bans.push({ kind: 'target-role', source: 'Unpromoted' });
   }
+  if (isFrozen(facts.model) && !holdsRole(instance, node)) {
+    bans.push({ kind: 'quorum-freeze', source: top });
+  }
+  const negative = members.find(({ slot }) => slot.group !== null && slot.priority < 0);
+  if (negative) bans.push({ kind: 'negative-priority', source: negative.slot.primitive.id });
   // Stickiness can keep an instance on a node that the clone avoids, but does not make that node fit for the promotion.
   const lowest = Math.min(total, sumOf(inherited));
   if (total <= 0 && scores.length < members.length) bans.push({ kind: 'no-promotion-score', source: top });
   else if (lowest < 0) bans.push({ kind: 'negative-total', source: String(lowest) });
   return { bans, preferences: [...support, ...inherited], total, rank };
 }
+
+/** The majority may have a primary of its own. A ban, unlike a blocked step, also keeps the present primary from being demoted in vain. */
+const isFrozen = ({ quorate, options }: Facts['model']): boolean => !quorate && options.noQuorumPolicy === 'freeze';
 
 const isPreference = ({ score }: Location): boolean => score !== 0 && score > -INFINITY;
 

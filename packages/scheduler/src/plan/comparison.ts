@@ -34,6 +34,8 @@ export interface Ban {
    * | `negative-total` | The scores add up to less than 0. | the sum |
    * | `no-promotion-score` | Neither the agent nor a constraint asks for the promotion. | the clone |
    * | `role-in-doubt` | An instance that the cluster does not control may still be promoted. | that slot |
+   * | `quorum-freeze` | The partition has no quorum, so it keeps its promotions where they are. | the clone |
+   * | `negative-priority` | A member of the cloned group has a negative priority. | that primitive |
    * | `colocation`, `interleave` | The primary is absent, or present although the two must be apart. | the constraint |
    * | `instance` | The node has no complete instance to promote. | the clone |
    * | `group` | The previous member of the group does not run there. | that slot |
@@ -53,6 +55,8 @@ export interface Ban {
     | 'negative-total'
     | 'no-promotion-score'
     | 'role-in-doubt'
+    | 'quorum-freeze'
+    | 'negative-priority'
     | 'colocation'
     | 'interleave'
     | 'instance'

@@ -350,6 +350,12 @@ check('clones', [
 ]);
 
 const DATA = { resources: [promotable('data')], now: 'data* | data' };
+const FROZEN = {
+  ...DATA,
+  scores: { data: [10, 5] },
+  options: { noQuorumPolicy: 'freeze' },
+  more: { quorate: false },
+} as const;
 const SERVED = {
   resources: [promotable('data'), 'web'],
   now: 'data* web | data',
@@ -460,6 +466,31 @@ check('promotion', [
     },
     '|',
   ],
+  [
+    'unpromoted with a promoted role allows only the instance beside that role, and no promotion',
+    {
+      resources: [promotable('a'), promotable('data')],
+      scores: { a: [10, 5], data: [10, 5] },
+      constraints: [colocate('unpromoted data', 'promoted a')],
+    },
+    'a* data | a',
+  ],
+  [
+    'a negative priority in a cloned group forbids it',
+    {
+      resources: [promotable(group('g', ['a', primitive('b', { priority: '-1' })]))],
+      scores: { a: [9, 5], b: [9, 5] },
+    },
+    'a b | a b',
+  ],
+  [
+    'a negative priority of a cloned primitive does not',
+    { resources: [promotable(primitive('data', { priority: '-1' }))], scores: { data: [9, 5] } },
+    'data* | data',
+  ],
+  ['a frozen partition promotes no replica', { ...FROZEN, now: 'data | data' }, 'data | data'],
+  ['a frozen partition keeps its primary despite a higher score', { ...FROZEN, now: 'data | data*' }, 'data | data*'],
+  ['a frozen partition recovers its primary in place', { ...FROZEN, now: 'data | data*!' }, 'data | data*'],
   [
     'a resource can follow a replica',
     { ...SERVED, scores: { data: [500, 5] }, constraints: [colocate('web', 'unpromoted data')] },

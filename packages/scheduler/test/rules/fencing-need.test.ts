@@ -6,7 +6,7 @@ const DEVICE = '<primitive id="power" class="stonith" type="fence_dummy"/>';
 const FENCING = { 'stonith-enabled': 'true' };
 
 describe('unfencing', () => {
-  it('becomes the default for all resources as soon as one resource requires it', () => {
+  it('is planned for a resource that requires it, even if no device provides it', () => {
     const requiring = `<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"><meta_attributes id="meta">
       <nvpair id="r" name="requires" value="unfencing"/></meta_attributes></primitive>`;
     const history = { n1: did('web', [PROBED]) };
@@ -95,4 +95,15 @@ it('counts an orphaned fence device as a fence device while it has operation his
   expect(changesOf(cib(''))).toEqual([]);
   expect(changesOf(cib(did('power', [], agent)))).toEqual([]);
   expect(changesOf(cib(did('power', [PROBED], agent)))).toEqual(['Start web n1']);
+});
+
+it('fences a node although all resources run on another node that is in maintenance mode', () => {
+  const cib = smallCib({
+    nodes: ['n1', 'n2'],
+    options: FENCING,
+    resources: DEVICE,
+    history: { n1: did('power', [PROBED, STARTED], 'class="stonith" type="fence_dummy"') },
+    transient: { n1: { maintenance: 'true' }, n2: { terminate: 'true' } },
+  });
+  expect(changesOf(cib)).toEqual(['Fence reboot n2']);
 });

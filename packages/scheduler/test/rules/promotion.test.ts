@@ -144,3 +144,26 @@ it('two unmanaged promoted instances are both monitored in the role that they ha
   });
   expect(planOf(cib).graph.actions.map(({ id }) => id)).toEqual(['a:0_monitor_10000@n1', 'a:1_monitor_10000@n2']);
 });
+
+it('a fail count keeps banning a replica after its operation has got on-fail=ignore', () => {
+  const ignoring = `<primitive id="a" ${STATEFUL}>
+    <operations><op id="s" name="start" interval="0s" on-fail="ignore"/></operations></primitive>`;
+  const planWith = (counts: Record<string, string>): readonly string[] =>
+    plan({ resources: promotable('c', ignoring), transient: { n1: { 'master-a': '5', ...counts } } }, ['n1']);
+  expect(planWith({})).toEqual(['Promote a:0 Stopped Promoted n1']);
+  expect(planWith({ 'fail-count-a#start_0': 'INFINITY' })).toEqual([]);
+});
+
+it('a frozen partition does not promote an instance again whose demotion has failed', () => {
+  const cib = smallCib({
+    nodes: ['n1'],
+    options: { 'no-quorum-policy': 'freeze' },
+    resources: promotable('c', stateful('a')),
+    history: { n1: did('a', [STARTED, { operation: 'promote' }, { operation: 'demote', code: 1 }], STATEFUL) },
+    transient: { n1: { 'master-a': '5' } },
+  });
+  expect(changesOf(cib)).toEqual(['Recover a:0 Unpromoted n1 Promoted']);
+  expect(changesOf(cib.replace('have-quorum="1"', 'have-quorum="0"'))).toEqual([
+    'Recover a:0 Unpromoted n1 Unpromoted',
+  ]);
+});

@@ -112,6 +112,9 @@ function banCauses(lookup: PlanIndex, question: Question, ban: Ban): readonly Ca
           behind: whyUnmanaged(lookup, doubtful),
         }),
       );
+    case 'quorum-freeze':
+    case 'negative-priority':
+      return [recordedBan(member, node, ban)];
     case 'colocation':
       return lookup.colocations(source, member.resource).flatMap((each) => byColocation(lookup, node, each));
     case 'interleave':
