@@ -106,12 +106,17 @@ const leaving = (
  * alternative is steady.
  */
 function needsPrerequisite(dependency: Dependency): Rule {
-  const { alternatives, dependents, then, isSymmetric } = dependency;
+  const { constraint, alternatives, dependents, then, isSymmetric } = dependency;
   const minimum = minimumOf(dependency);
   const demandsOn = (plans: SlotPlans) => {
     const seenFrom = prerequisiteStates(plans, dependency);
     const lack = (node: string): PlanReason | null =>
       seenFrom(node).future.length < minimum ? absenceOf(plans, dependency) : null;
+    // The previous member of a group stays on its old node if its stop is blocked.
+    const lackToBegin = (node: string): PlanReason | null =>
+      constraint === null && onNode(seenFrom(node).future, node).length === 0
+        ? absenceOf(plans, dependency)
+        : lack(node);
     const loss = (node: string): PlanReason | null => {
       const prerequisite = seenFrom(node);
       if (isInterrupted(prerequisite)) return lack(node) ?? interruptionOf(dependency, prerequisite);
@@ -119,7 +124,7 @@ function needsPrerequisite(dependency: Dependency): Rule {
     };
     return (plan: SlotPlan): readonly Demand[] => {
       const { node } = plan.state.target;
-      const lacking = node === null ? null : lack(node);
+      const lacking = node === null ? null : lackToBegin(node);
       const blocks = lacking ? [block(then, lacking)] : [];
       if (!isSymmetric) return blocks;
       const ends = ofKind(plan.migration, 'migrateFrom')[0]?.migration;

@@ -6,6 +6,7 @@ import {
   type LocationConstraint,
   type OrderConstraint,
   type OrderedOperation,
+  type PrimitiveModel,
   type ResourceHistory,
   type ResourceModel,
   schedule,
@@ -282,6 +283,21 @@ it('starts one instance of an ordered clone at a time although its last member i
   });
   expect(all).toEqual(['start db n1', 'start db n2']);
   expect(first).toHaveLength(1);
+});
+
+it('starts no member of a group on another node while a blocked member keeps the previous one in place', () => {
+  const web: PrimitiveModel = { ...dummy('web'), operations: [{ name: 'stop', intervalMs: 0, onFail: 'block' }] };
+  const stop = { id: 'stop', operation: 'stop', intervalMs: 0, callId: 1, status: 'done' } as const;
+  const { all } = planFor({
+    resources: [{ kind: 'group', id: 'service', meta: {}, members: [dummy('disk'), dummy('address'), web] }],
+    active: [
+      runningOn('n1', 'disk'),
+      { node: 'n1', resource: 'web', operations: [{ ...stop, exitCode: 1, expectedExitCode: 0 }] },
+    ],
+    orders: [],
+    locations: [locate('service', 'n1', -INFINITY)],
+  });
+  expect(all).toEqual([]);
 });
 
 it('keeps the failed monitor of an instance that is recovered into the unpromoted role', () => {
