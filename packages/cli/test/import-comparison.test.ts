@@ -129,9 +129,9 @@ it.each<[string, () => Scene]>([
   expect(report).not.toMatch(new RegExp(`${SAME}|geheim`));
 });
 
-it('ends with the risk that fencing is disabled', async () => {
+it('ends with the risks, and the first is that fencing is disabled', async () => {
   expect(await reportOf({ program: join(bed.directory, 'missing') })).toMatch(
-    /\nRisks\n {2}Fencing is disabled.*\n.*$/,
+    /\nRisks\n {2}Fencing is disabled.*(\n {2}.*)+$/,
   );
 });
 
