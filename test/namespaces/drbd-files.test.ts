@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { clusterConfiguration } from '../../tools/lab/cluster-files.ts';
+import { isServing } from '../../tools/lab/cluster-session.ts';
 import { DEADLINE_MS, outputOf, useCluster } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 
@@ -30,7 +31,11 @@ truncate --size 1M /tmp/disk
 PATH=/tmp/bin:$PATH nyxctl replicate /tmp/disk /srv/data 2>&1`;
 
 describe.skipIf(!canMakeNodes || !existsSync('/usr/sbin/drbdadm'))("DRBD's files", () => {
-  const cluster = useCluster({ isWatched: false, configuration });
+  const cluster = useCluster({ isWatched: false, configuration }, (session) =>
+    session.untilStatus('all resources but the volume running', 2 * DEADLINE_MS, (status) =>
+      isServing({ ...status, resources: status.resources.filter(({ id }) => id !== 'data') }),
+    ),
+  );
   const sh = (node: string, script: string) => outputOf(cluster(), node, 'sh', '-c', script);
   const writeFile = (node: string, text: string) => sh(node, `cat >${FILE} <<EOF\n${text}\nEOF`);
 
