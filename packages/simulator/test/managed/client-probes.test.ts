@@ -123,6 +123,8 @@ it('lists a second crash with its own start, and counts both in the recovery ale
     scene.runUntil(() => clients.server?.agents?.isBusy === false);
     scene.runFor(restMs);
   }
+  // After repeated crashes, the recovery alert waits until the resource has run for 30 s.
+  scene.runFor(15_000);
   const [second, first] = outages().map(({ outage }) => outage);
   const times = [first?.startedAt, first?.endedAt, second?.startedAt, second?.endedAt];
   expect(times.toSorted()).toEqual(times);

@@ -165,7 +165,7 @@ it('explains the choice, and still promises a takeover, if the volumes prefer di
   const model = scene.core('node-1').schedulerModel();
   assert(model, 'a settled cluster has a model');
   expect(JSON.stringify(whyNot(model, 'data-b', 'node-2', 'Promoted'))).toContain(
-    'promoted on one node, and node-1 suits them best',
+    'web would not run if data-b were on node-2',
   );
   scene.lose('node-1');
   expect(scene.placeOf('web')).toBe('node-2');
