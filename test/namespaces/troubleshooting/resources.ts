@@ -115,8 +115,8 @@ constraints: [{ colocate: web, with: promoted data }, { order: [promote data, we
       await active.must('nyxctl start data --no-wait');
       await untilFailedOnBoth(scene);
       await onBoth(site, `rm ${FAULTS}/*`);
-      await advised(active, 'nyxctl cleanup');
-      await active.must(printed('nyxctl cleanup'));
+      await advised(active, `nyxctl cleanup data --node ${active.name}`);
+      await active.must(printed('nyxctl cleanup --node NODE', active.name));
     },
   },
   {
