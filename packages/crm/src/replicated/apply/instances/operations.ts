@@ -111,6 +111,7 @@ export function resumeOperation({ state }: ApplyContext, operation: DispatchedOp
   if (event !== null) sendEvent(instance, event);
   // This state may have missed the dispatch.
   if (event === 'START') setStartParameters(instance, operation);
+  expectOutcome(instance, operation);
 }
 
 /** Once a resource or a member of its group starts on a node, its former nodes no longer attract it. */
