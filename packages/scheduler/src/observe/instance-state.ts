@@ -142,7 +142,7 @@ function isRecoveredBy(later: OperationRecord, finding: Finding, { record, onFai
 
 const ASSUMED = { Started: 'started', Promoted: 'promoted' } as const;
 const UNKNOWN: InstanceState = { kind: 'unknown' };
-const STOPPED: InstanceState = { kind: 'stopped' };
+export const STOPPED: InstanceState = { kind: 'stopped' };
 
 /** Returns the state after `results`, which are ordered from earliest to latest. */
 export function instanceState(
@@ -158,7 +158,7 @@ export function instanceState(
     phase = after(phase, finding);
     const isFailure = failure !== null && finding !== 'stopped';
     const hasSucceeded = finding !== 'nothing' && record.status !== 'pending' && !isFailure;
-    if (hasSucceeded || (failure?.onFail === 'ignore' && record.operation !== 'monitor'))
+    if (open.length > 0 && (hasSucceeded || (failure?.onFail === 'ignore' && record.operation !== 'monitor')))
       open = open.filter((each) => !isRecoveredBy(record, finding, each));
     if (isFailure && isInEffect(failure)) open = [...open, failure];
   }

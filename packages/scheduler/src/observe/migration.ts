@@ -51,8 +51,9 @@ const hasResultAfter = ({ results }: Report, other: OperationRecord): boolean =>
 export function followMigration(model: ClusterModel, reports: readonly Report[]): MigrationState {
   let found = NO_MIGRATION;
   for (const report of reports) {
-    const sending = sendingOf(report);
-    const { migration, toStop } = sending ? afterSending(model, reports, report, sending) : NO_MIGRATION;
+    const sending = !report.isMerelyStopped && sendingOf(report);
+    if (!sending) continue;
+    const { migration, toStop } = afterSending(model, reports, report, sending);
     if (migration || toStop.length > 0)
       found = { migration: migration ?? found.migration, toStop: [...found.toStop, ...toStop] };
   }

@@ -3,7 +3,6 @@
 import type { Slot } from '../compile/slot.ts';
 import type { OperationRecord } from '../model/history.ts';
 import type { PlanReason } from '../model/plan-reason.ts';
-import type { ResourceAgent } from '../model/resource.ts';
 
 /** The role of an active resource. `Started` is for resources that are not promotable. */
 export type ActiveRole = 'Started' | 'Unpromoted' | 'Promoted';
@@ -47,8 +46,8 @@ export interface ObservedSlot {
   /** The nodes whose history settles whether the slot is active there. The instances of an anonymous clone share them. */
   readonly knownOn: ReadonlySet<string>;
   /**
-   * What each node's history has for the slot, also where it is stopped. The instances of an anonymous clone all have
-   * the node's entry, but only one of them has its `definition` and `monitors`.
+   * What each node's history has for the slot. A node that only has a configured slot stopped may be left out. The instances
+   * of an anonymous clone all have the node's entry, but only one of them has its `definition` and `monitors`.
    */
   readonly records: ReadonlyMap<string, NodeRecords>;
   /**
@@ -103,8 +102,10 @@ export interface Copy {
 export interface NodeRecords {
   /** The name of the slot in this node's history. */
   readonly recordedAs: string;
-  /** The agent that ran the recorded operations, or `null` if the history does not name it. */
-  readonly agent: ResourceAgent | null;
+  /** True if the history names another agent than the configured one. */
+  readonly hasOtherAgent: boolean;
+  /** The operations that the history lists without a result, as that of a CIB can. */
+  readonly pending: readonly string[];
   /**
    * The operation whose digests describe the parameters that the copy runs with, or `null` if none does. If its start and
    * its promotion had different parameters, this is the one that differs from the configuration.

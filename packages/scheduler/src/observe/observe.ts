@@ -47,7 +47,7 @@ export function observe(written: ClusterModel): ObservedCluster {
     });
   }
   const obsoleteFailures = [...commons.values()].flatMap((common) => common.obsoleteFailures);
-  const recheckAtMs = nextChange(written, [...commons.keys()].flat());
+  const recheckAtMs = nextChange(written, commons.keys());
   return {
     model,
     slots: located.slots.map(({ slot }) => slot),
@@ -73,6 +73,7 @@ export function observeNodes(located: LocatedCluster): Observation['nodes'] {
       if (report.node.presence === 'left' && control === 'managed' && isActive(report.state))
         note(report, { active: slot.id });
     for (const report of seen.has(shared) ? [] : shared) {
+      if (report.isMerelyStopped) continue;
       if (demandsFencing(report)) note(report, { failed: report.recordedAs });
       if (report.failures.some(({ onFail }) => onFail === 'standby')) note(report, { hasStandbyFailure: true });
     }
@@ -108,9 +109,10 @@ function commonFacts(
   const records = new Map<string, NodeRecords>();
   const knownOn = new Set<string>();
   for (const report of reports) {
+    if (isKnown(report)) knownOn.add(report.node.name);
+    if (report.isMerelyStopped && !isAnonymous && !slot.isRemoved) continue;
     const node = nodes.get(report.node.name);
     if (!node || (report.history === null && report.begun.length === 0)) continue;
-    if (isKnown(report)) knownOn.add(node.name);
     const found = recordsOf(model, node, slot, report);
     records.set(node.name, isAnonymous ? { ...found, definition: null, monitors: [] } : found);
   }
@@ -156,11 +158,16 @@ function promotionScoresOf(
   return scores;
 }
 
-function nextChange(written: ClusterModel, reports: readonly Report[]): number | null {
-  const first = [
+function nextChange(written: ClusterModel, reportsOfSlots: Iterable<readonly Report[]>): number | null {
+  const moments = [
     nextSettingsChange(written) ?? Infinity,
     ...written.nodes.map((node) => joinDeadlineMs(written, node)),
-    ...reports.map(({ expiresAtMs }) => expiresAtMs),
-  ].reduce((earliest, atMs) => (atMs > written.nowMs ? Math.min(earliest, atMs) : earliest), Infinity);
+  ];
+  for (const reports of reportsOfSlots)
+    for (const { expiresAtMs } of reports) if (expiresAtMs < Infinity) moments.push(expiresAtMs);
+  const first = moments.reduce(
+    (earliest, atMs) => (atMs > written.nowMs ? Math.min(earliest, atMs) : earliest),
+    Infinity,
+  );
   return first === Infinity ? null : first;
 }

@@ -8,21 +8,23 @@ import type { OperationRecord } from '../model/history.ts';
 import { changeSince } from '../settings/digests.ts';
 import { isActive, type Result } from './instance-state.ts';
 import type { NodeRecords, ObservedNode } from './observation.ts';
-import type { Report } from './reports.ts';
+import { hasOtherAgent, type Report } from './reports.ts';
 
 export function recordsOf(model: ClusterModel, node: ObservedNode, slot: Slot, report: Report): NodeRecords {
   const { results, recordedAs, history, state } = report;
-  const since = (isBoundary: (result: Result) => boolean) =>
-    results.slice(Math.max(0, results.findLastIndex(isBoundary)));
   return {
     recordedAs,
-    agent: history?.agent ?? null,
-    definition: isActive(state) ? definitionOf(model, node, slot, report, since(beginsLife)) : null,
-    monitors: since(endsMonitors)
+    hasOtherAgent: hasOtherAgent(slot, history),
+    pending: history?.operations.filter(({ status }) => status === 'pending').map(({ operation }) => operation) ?? [],
+    definition: isActive(state) ? definitionOf(model, node, slot, report, since(results, beginsLife)) : null,
+    monitors: since(results, endsMonitors)
       .filter(isRunningMonitor)
       .map(({ record }) => record),
   };
 }
+
+const since = (results: readonly Result[], isBoundary: (result: Result) => boolean): readonly Result[] =>
+  results.slice(Math.max(0, results.findLastIndex(isBoundary)));
 
 const isStart = ({ operation }: OperationRecord): boolean => operation === 'start' || operation === 'migrate_from';
 

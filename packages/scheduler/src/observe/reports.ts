@@ -1,7 +1,7 @@
 /** Reads what one node's history says about one resource: its state there, and the failures that still count. */
 
 import type { Slot } from '../compile/slot.ts';
-import { judgeResult, sortRecords } from '../history/result-meaning.ts';
+import { isProbe, judgeResult, sortRecords } from '../history/result-meaning.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { FailCount, InFlightAction, OperationRecord, ResourceHistory } from '../model/history.ts';
 import { compareNames } from '../model/names.ts';
@@ -11,8 +11,10 @@ import {
   type Failure,
   type InstanceState,
   instanceState,
+  isFoundOff,
   isRefusedProbe,
   type Result,
+  STOPPED,
   showsState,
 } from './instance-state.ts';
 import { isHistoryValid } from './nodes.ts';
@@ -38,6 +40,8 @@ export interface Report extends Entry {
   readonly haveCountsExpired: boolean;
   /** The next time at which something of this report expires, or `Infinity`. */
   readonly expiresAtMs: number;
+  /** True if the resource is stopped, and the entry says nothing else. That is so on nearly all nodes but its own. */
+  readonly isMerelyStopped: boolean;
 }
 
 const BEGUN: Readonly<Partial<Record<InFlightAction['kind'], string>>> = {
@@ -62,17 +66,22 @@ const NONE: readonly never[] = [];
 
 /** Returns the entries of the nodes whose history is valid, by resource name. Each list is sorted by node name. */
 export function entriesIn(model: ClusterModel): ReadonlyMap<string, readonly Entry[]> {
-  const nodes = new Map(
-    model.nodes
-      .filter((node) => isHistoryValid(model, node))
-      .sort((left, right) => compareNames(left.name, right.name))
-      .map((node) => [node.name, { node, entries: new Map<string, OpenEntry>() }]),
-  );
+  const nodes = model.nodes
+    .filter((node) => isHistoryValid(model, node))
+    .sort((left, right) => compareNames(left.name, right.name));
+  const indexes = new Map(nodes.map(({ name }, index) => [name, index]));
+  const rows = new Map<string, (OpenEntry | undefined)[]>();
   const entryOf = (name: string, recordedAs: string): OpenEntry | undefined => {
-    const found = nodes.get(name);
-    if (found && !found.entries.has(recordedAs))
-      found.entries.set(recordedAs, { node: found.node, recordedAs, history: null, begun: NONE, failCounts: NONE });
-    return found?.entries.get(recordedAs);
+    const index = indexes.get(name) ?? -1;
+    const node = nodes[index];
+    if (!node) return undefined;
+    let row = rows.get(recordedAs);
+    if (!row) {
+      row = nodes.map(() => undefined);
+      rows.set(recordedAs, row);
+    }
+    row[index] ??= { node, recordedAs, history: null, begun: NONE, failCounts: NONE };
+    return row[index];
   };
   for (const history of model.history) {
     const entry = entryOf(history.node, history.resource);
@@ -88,8 +97,7 @@ export function entriesIn(model: ClusterModel): ReadonlyMap<string, readonly Ent
     const entry = entryOf(action.node, action.resource);
     if (entry) entry.begun = [...entry.begun, pendingRecord(operation, action)];
   }
-  const all = [...nodes.values()].flatMap(({ entries }) => [...entries.values()]);
-  return Map.groupBy(all, ({ recordedAs }) => recordedAs);
+  return new Map([...rows].map(([name, row]) => [name, row.filter((entry) => entry !== undefined)]));
 }
 
 /** Returns the first time at which a failure at `atMs` no longer counts. A failure without a time never expires. */
@@ -109,8 +117,39 @@ function isFailure(record: OperationRecord): boolean {
   return (meaning === 'failed' || meaning === 'cannot-run') && showsState(record);
 }
 
+export function hasOtherAgent({ primitive: { agent } }: Slot, history: Entry['history']): boolean {
+  const recorded = history?.agent ?? agent;
+  return recorded.type !== agent.type || recorded.provider !== agent.provider || recorded.class !== agent.class;
+}
+
+const showsOnlyStopped = (record: OperationRecord): boolean =>
+  judgeResult(record) === 'expected' && (record.operation === 'stop' || (isProbe(record) && isFoundOff(record)));
+
+const isMerelyStopped = (slot: Slot, { history, begun, failCounts }: Entry): boolean =>
+  history !== null &&
+  history.operations.length > 0 &&
+  begun.length + failCounts.length + (history.earlierFailures?.length ?? 0) === 0 &&
+  history.operations.every(showsOnlyStopped) &&
+  !hasOtherAgent(slot, history);
+
 export function readReport(model: ClusterModel, slot: Slot, entry: Entry): Report {
   const { node, recordedAs, history, begun, failCounts } = entry;
+  const records = sortRecords(history?.operations ?? NONE);
+  if (isMerelyStopped(slot, entry)) {
+    return {
+      node,
+      recordedAs,
+      history,
+      begun,
+      failCounts,
+      results: records.map((record) => ({ record, failure: null })),
+      state: STOPPED,
+      failures: NONE,
+      haveCountsExpired: false,
+      expiresAtMs: Infinity,
+      isMerelyStopped: true,
+    };
+  }
   const countsExpireAtMs = expiryOfCounts(model, slot, failCounts);
   let expiresAtMs = countsExpireAtMs > model.nowMs ? countsExpireAtMs : Infinity;
   const resultOf = (record: OperationRecord, predatesProbe: boolean): Result => {
@@ -123,13 +162,12 @@ export function readReport(model: ClusterModel, slot: Slot, entry: Entry): Repor
     const onFail = isRefusedProbe(record) ? 'restart' : effectiveOnFail(model, node, slot.primitive, record);
     return { record, failure: { record, onFail, hasExpired, predatesProbe } };
   };
-  const records = sortRecords(history?.operations ?? NONE);
-  const results = (begun.length === 0 ? records : [...records, ...begun]).map((record) => resultOf(record, false));
+  const results = [...records, ...begun].map((record) => resultOf(record, false));
   const earlier = sortRecords(history?.earlierFailures ?? NONE).map((record) => resultOf(record, true));
   const lasting = earlier.filter(
     ({ failure }) => failure && !failure.hasExpired && ON_FAIL_POLICIES[failure.onFail].survivesProbe,
   );
-  const remembered = lasting.length === 0 ? results : [...whileBlocked(earlier, lasting), ...results];
+  const remembered = [...whileBlocked(earlier, lasting), ...results];
   return {
     node,
     recordedAs,
@@ -141,6 +179,7 @@ export function readReport(model: ClusterModel, slot: Slot, entry: Entry): Repor
     failures: [...lasting, ...results].flatMap(({ failure }) => (failure && !failure.hasExpired ? failure : NONE)),
     haveCountsExpired: failCounts.length > 0 && countsExpireAtMs <= model.nowMs,
     expiresAtMs,
+    isMerelyStopped: false,
   };
 }
 
@@ -152,5 +191,5 @@ const whileBlocked = (earlier: readonly Result[], lasting: readonly Result[]): r
   lasting.some(({ failure }) => failure?.onFail === 'block') ? earlier : NONE;
 
 /** True if the node's results settle whether the resource is active there, so that it needs no probe. */
-export const isKnown = ({ state, results, history }: Report): boolean =>
-  state.kind !== 'unknown' && (results.length > 0 || history?.assumedRole !== undefined);
+export const isKnown = ({ isMerelyStopped, state, results, history }: Report): boolean =>
+  isMerelyStopped || (state.kind !== 'unknown' && (results.length > 0 || history?.assumedRole !== undefined));

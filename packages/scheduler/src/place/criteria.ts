@@ -78,9 +78,9 @@ export function compare(comparison: Comparison): {
     const values = leading.map(measure);
     const highest = Math.max(...values);
     const plain = { criterion, resource, loss: null };
-    for (const forecast of leading.filter((_, index) => values[index] !== highest)) {
-      lostBy.set(forecast.fit.node, loss ? { criterion, resource, loss: loss(forecast) } : plain);
-    }
+    leading.forEach((forecast, index) => {
+      if (values[index] !== highest) lostBy.set(forecast.fit.node, loss ? { ...plain, loss: loss(forecast) } : plain);
+    });
     leading = leading.filter((_, index) => values[index] === highest);
     if (leading.length === 1) break;
   }
@@ -120,7 +120,8 @@ function possibleLosses(comparison: Comparison): readonly Test[] {
   const losses = affected.flatMap((each, index) =>
     each.placeable.parts.flatMap(({ id, priority }, member) => {
       const measure = ofOutcome(index, (outcome) => runningIn(outcome, member));
-      if (new Set(forecasts.map(measure)).size === 1) return [];
+      const counts = forecasts.map(measure);
+      if (counts.every((count) => count === counts[0])) return [];
       const canStay = forecasts.some(ofOutcome(index, (outcome) => stayingIn(outcome, member)));
       const loss = ({ outcomes }: Forecast): LostBy['loss'] => {
         const lacking = outcomes[index]?.fits.find(({ running }) => running <= member);

@@ -115,11 +115,12 @@ function preferencesOf(
   isFirst: boolean,
 ): readonly Preference[] {
   const resource = slot.primitive.id;
-  const preferences = locations
-    .filter(
-      ({ score, constraint }) => score !== 0 && score > -INFINITY && (isFirst || constraint.resource === resource),
-    )
-    .map(locationPreference);
+  const preferences: Preference[] = [];
+  for (const location of locations) {
+    const { score, constraint } = location;
+    const counts = score !== 0 && score > -INFINITY && (isFirst || constraint.resource === resource);
+    if (counts) preferences.push(locationPreference(location));
+  }
   if (slot.stickiness > 0 && activeOn.includes(node)) {
     preferences.push({ kind: 'stickiness', resource, node: node.name, source: resource, score: slot.stickiness });
   }

@@ -14,8 +14,12 @@ export function closure<Item>(start: Iterable<Item>, next: Next<Item>): Readonly
  * become adjacent and keep their order. This is Kosaraju's algorithm for strongly connected components.
  */
 export function prerequisitesFirst<Item>(items: readonly Item[], prerequisitesOf: Next<Item>): readonly Item[] {
-  const edges = items.flatMap((item) => [...prerequisitesOf(item)].map((prerequisite) => ({ item, prerequisite })));
-  if (edges.length === 0) return items;
+  const edges: { readonly item: Item; readonly prerequisite: Item }[] = [];
+  for (const item of items) for (const prerequisite of prerequisitesOf(item)) edges.push({ item, prerequisite });
+  const positions = new Map(items.map((item, position) => [item, position]));
+  const isKept = ({ item, prerequisite }: (typeof edges)[number]): boolean =>
+    (positions.get(prerequisite) ?? 0) < (positions.get(item) ?? 0);
+  if (edges.every(isKept)) return items;
   const edgesTo = Map.groupBy(edges, ({ prerequisite }) => prerequisite);
   const finished = postorder(items, prerequisitesOf);
   const rankOfCycle = new Map<Item, number>();

@@ -7,7 +7,6 @@ import type { Activation } from '../compile/relations.ts';
 import type { Slot } from '../compile/slot.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { PlanReason } from '../model/plan-reason.ts';
-import type { ResourceAgent } from '../model/resource.ts';
 import type { ObservedNode } from '../observe/observation.ts';
 import { changeSince, type ParameterChange } from '../settings/digests.ts';
 import type { Situation } from './situation.ts';
@@ -96,17 +95,10 @@ function ofCopy(state: SlotState, copy: ReachedCopy): readonly Demand[] {
   ];
 }
 
-/** True if the history on the node is about another agent than the configured one. */
-export function hasOtherAgent({ slot, records }: SlotState, node: string): boolean {
-  const recorded = records.get(node)?.agent;
-  const isSame = (part: keyof ResourceAgent): boolean => recorded?.[part] === slot.primitive.agent[part];
-  return Boolean(recorded) && !(isSame('class') && isSame('provider') && isSame('type'));
-}
-
 /** A copy whose agent or parameters have changed is restarted, unless its agent can reload them. */
 function ofDefinition(situation: Situation, state: SlotState, { node, reach }: ReachedCopy): readonly Demand[] {
   if (reach !== 'agent' || state.slot.isRemoved) return [];
-  const change = hasOtherAgent(state, node) ? 'restart' : parameterChange(situation, state, node);
+  const change = state.records.get(node)?.hasOtherAgent ? 'restart' : parameterChange(situation, state, node);
   if (change === 'none') return [];
   return change === 'reload' ? [due('reload', node)] : [due('stop', node, { code: 'parameters-changed' })];
 }

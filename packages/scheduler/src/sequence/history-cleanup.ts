@@ -1,6 +1,5 @@
 /** Clears the failures that no longer count, and deletes the history of resources and agents that are no longer configured. */
 
-import { hasOtherAgent } from './demands.ts';
 import type { SlotPlans } from './prerequisite.ts';
 import type { Situation } from './situation.ts';
 import type { SlotPlan } from './slot-plan.ts';
@@ -15,11 +14,10 @@ export function cleanupSteps(situation: Situation, plans: SlotPlans): readonly S
   const clearings = [...failures.values()]
     .filter(({ node }) => isUsable(node))
     .map(({ slot, node, reason }) => planned('clearFailCount', entryOf(byId, slot), node, reason));
-  const nodes = [...observation.nodes.keys()].filter(isUsable);
   const deletions = [...Map.groupBy(plans.values(), ({ state }) => sharedName(state.slot)).values()].flatMap(
     (instances) =>
-      nodes
-        .filter((node) => isObsoleteOn(instances, node))
+      [...(instances[0]?.state.records.keys() ?? [])]
+        .filter((node) => isObsoleteOn(instances, node) && isUsable(node))
         .map((node) => {
           const owner = ownerOn(
             situation,
@@ -37,9 +35,7 @@ function isObsoleteOn(instances: readonly SlotPlan[], node: string): boolean {
   const { state } = instances[0] as SlotPlan;
   const { isRemoved, instance, control } = state.slot;
   // A surplus instance of a clone may share its entry with the configured ones.
-  const isObsolete = isRemoved
-    ? instance === null && control === 'managed' && state.records.has(node)
-    : hasOtherAgent(state, node);
+  const isObsolete = isRemoved ? instance === null && control === 'managed' : state.records.get(node)?.hasOtherAgent;
   if (!isObsolete) return false;
   return instances.every(
     ({ state: { copies }, changes }) =>

@@ -17,8 +17,19 @@ export function monitorSteps(situation: Situation, plans: SlotPlans): readonly S
   const nodes = [...situation.observation.nodes.values()].filter(isInService);
   const steps = [...plans.values()].flatMap(({ state }) => ofKind(state.inFlight, 'monitor'));
   for (const instances of Map.groupBy(plans.values(), ({ state }) => sharedName(state.slot)).values())
-    for (const node of nodes) steps.push(...monitorsOn(situation, instances, node));
+    for (const node of nodesToWatch(instances, nodes)) steps.push(...monitorsOn(situation, instances, node));
   return steps;
+}
+
+/** Leaves out the nodes on which the instances neither have nor need a monitor, which are nearly all. */
+function nodesToWatch(instances: readonly SlotPlan[], nodes: readonly ObservedNode[]): readonly ObservedNode[] {
+  if (instances[0]?.state.slot.primitive.operations.some(({ role }) => role === 'Stopped')) return nodes;
+  const names = new Set<string>();
+  for (const { outcome, state } of instances) {
+    for (const { node } of outcome) names.add(node);
+    for (const [node, { monitors }] of state.records) if (monitors.length > 0) names.add(node);
+  }
+  return nodes.filter(({ name }) => names.has(name));
 }
 
 const EXIT_CODES: Readonly<Record<Role, number>> = {

@@ -96,7 +96,7 @@ export function slotStates(situation: Situation): readonly SlotState[] {
       const copies = observed.copies.map((copy) => ({
         ...copy,
         reach: reachOf(situation, slot, copy),
-        pending: pendingOn(situation, slot, copy.node),
+        pending: observed.records.get(copy.node)?.pending ?? [],
         ending: ENDINGS.find((kind) => onNode(running, copy.node).some((step) => step.kind === kind)) ?? null,
       }));
       const inFlight = steps.filter((step) => step.slot === slot && step.kind !== 'probe');
@@ -118,12 +118,6 @@ const distinct = (steps: readonly SlotStep[]): readonly SlotStep[] => [
 
 /** Nothing in a plan waits for a notification or a cancellation that has begun. */
 const isAwaited = ({ kind }: InFlightAction): boolean => kind !== 'fence' && kind !== 'notify' && kind !== 'cancel';
-
-/** Returns the operations that the node's history lists as pending. */
-const pendingOn = ({ model, observation }: Situation, slot: Slot, node: string): readonly string[] =>
-  onNode(entriesNaming(model.history, recordedName(observation, slot, node)), node)
-    .flatMap(({ operations }) => operations)
-    .flatMap(({ status, operation }) => (status === 'pending' ? operation : []));
 
 function stepInFlight(slot: Slot, action: InFlightAction): SlotStep {
   const { kind, node, intervalMs = 0, migrateSource: source, migrateTarget: target } = action;
@@ -159,6 +153,7 @@ function probesOf(
   const slot = instances.find(({ isRemoved }) => !isRemoved);
   if (!slot) return { probes, unprobedOn };
   const { knownOn } = entryOf(observation.slots, slot.id);
+  if (knownOn.size === observation.nodes.size) return { probes, unprobedOn };
   for (const { name, contact, fencing } of observation.nodes.values()) {
     if (knownOn.has(name) || contact === 'absent' || fencing !== null || onNode(probes, name).length > 0) continue;
     const isSearched = slot.discoverableOn.has(name) && !nodeModelOf(model, name)?.runsNothingElse;
