@@ -1,5 +1,5 @@
 /** Changes the settings that `nyxd` reads only at its start, and runs the commands that the status then prints. */
-import type { HealthProblem } from '@nyx/contract';
+import type { Examination, HealthProblem } from '@nyx/contract';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { DEADLINE_MS, useHosts } from './bed.ts';
 import { BMC_USER } from './host-site.ts';
@@ -19,6 +19,10 @@ resources: { web: { agent: "systemd:web" } }`;
 
 const isPending = ({ code }: HealthProblem): boolean => code === 'NYX_CLUSTER_SETTINGS_PENDING';
 const commandsIn = (step: string): string[] => step.match(/(?<=: )(nyx|system)ctl .*?(?=\. |$)/g) ?? [];
+
+/** The second run may fail, because the first has stopped the manager. */
+const pasteTwice = (host: SystemdHost, command: string) =>
+  host.must(`${command} && { ${command}; test -s /etc/nyx/nyx.yaml; }`);
 
 describe.skipIf(!canMakeNodes || skipReasonForHosts() !== null)(
   'a pending setting',
@@ -47,7 +51,7 @@ describe.skipIf(!canMakeNodes || skipReasonForHosts() !== null)(
       for (const host of site().hosts) {
         const step = await stepOf(host);
         expect(step).toContain(effect);
-        for (const command of commandsIn(step)) await host.must(command);
+        for (const command of commandsIn(step)) await pasteTwice(host, command);
         await untilWhole(host, () => true);
       }
       await untilWhole(site().first, (problems) => !problems.some(isPending));
@@ -65,10 +69,23 @@ describe.skipIf(!canMakeNodes || skipReasonForHosts() !== null)(
     it('outlasts a new file and a new manager, and ends with restarts that keep the service running', async () => {
       const before = await service();
       await edit('s/900ms/800ms/');
-      await site().first.must('nyxctl config show >/etc/nyx/nyx.yaml && kill -KILL $(pgrep -f "[n]yx-manager")');
+      await site().first.must(
+        'nyxctl config show --output /etc/nyx/nyx.yaml && kill -KILL $(pgrep -f "[n]yx-manager")',
+      );
       await restartInTurn('Services keep running');
       for (const ring of await onAll('nyxctl ring --json')) expect(JSON.parse(ring).timing.mergeIntervalMs).toBe(800);
       expect(await service()).toEqual(before);
+    });
+
+    it('is no obstacle to the repair of an empty file that the doctor advises', async () => {
+      const { first } = site();
+      await first.must('chmod 640 /etc/nyx/nyx.yaml; : >/etc/nyx/nyx.yaml');
+      const { findings }: Examination = JSON.parse((await first.run('nyxctl doctor --json')).stdout);
+      const [command = 'false'] = commandsIn(
+        findings.find(({ kind }) => kind === 'configuration-file-empty')?.remedy ?? '',
+      );
+      await pasteTwice(first, command);
+      expect(await first.must('stat --printf %a /etc/nyx/nyx.yaml')).toBe('640');
     });
 
     it('ends with a reload on a node whose file was edited', async () => {
@@ -84,10 +101,10 @@ describe.skipIf(!canMakeNodes || skipReasonForHosts() !== null)(
       const before = await service();
       await edit('s/10.77.1/10.0.1/g; $a ring-port: 334');
       const [begin = '', stop = '', start = '', end = ''] = commandsIn(await stepOf(first));
-      await first.must(begin);
-      for (const command of [stop, start]) for (const host of hosts) await host.must(command);
+      await pasteTwice(first, begin);
+      for (const command of [stop, start]) for (const host of hosts) await pasteTwice(host, command);
       await untilWhole(first, () => true);
-      await first.must(end);
+      await pasteTwice(first, end);
       await untilWhole(first, (problems) => !problems.some(isPending));
       await onAll('ss -lun | grep "10.0.1..:334"');
       expect(await service()).toEqual(before);

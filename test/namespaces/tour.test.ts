@@ -143,7 +143,7 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     await says('nyxctl config check', 'is valid');
     await says('nyxctl config check /etc/nyx/nyx.yaml', 'is valid');
     await says('nyxctl config show', 'cluster: nyx-lab');
-    await type('nyxctl config show > nyx.yaml');
+    await type('nyxctl config show --output nyx.yaml');
     await shell(`${change(3, 4)} nyx.yaml`);
     await says('nyxctl config check FILE', 'is valid', { FILE: 'nyx.yaml' });
     await says('nyxctl config plan nyx.yaml', /^\+.*threshold: 4/m);
@@ -173,7 +173,7 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     await expect.poll(() => shell('cat /etc/nyx/nyx.yaml')).toBe(configuration);
     await shell("echo 'maintenance: true' >>/etc/nyx/nyx.yaml");
     await untilFileDiffers(true);
-    await type('nyxctl config show > /etc/nyx/nyx.yaml');
+    await type('nyxctl config show --output /etc/nyx/nyx.yaml');
     await untilFileDiffers(false);
   });
 

@@ -143,6 +143,8 @@ const CAUGHT: readonly Case[] = [
     TEST,
     'expect(performance.now() - begin).toBeLessThanOrEqual(5);',
   ],
+  ['redirections', 'a redirection in a message', SHELL, 'x = `Run: nyxctl config show > FILE`;'],
+  ['redirections', 'a redirection in a guide', 'docs/a.md', 'ssh peer cat key >/etc/nyx/cluster.key'],
   ['leftovers', 'a TODO comment', SHELL, '// TODO: finish'],
   ['leftovers', 'a FIXME in a document', 'docs/a.md', '\n\nFIXME', 3],
   ['leftovers', 'a suppressed check', SHELL, '// @ts-expect-error because\nx();'],

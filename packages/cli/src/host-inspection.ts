@@ -5,6 +5,7 @@ import type { ConfigurationCheck, Examination, HostFinding } from '@nyx/contract
 import type { HostCheckContext } from '@nyx/doctor';
 import { thisHost } from '@nyx/doctor/this-host';
 import { silentLog } from '@nyx/foundation';
+import { CONFIGURATION_FILE } from './configuration-file.ts';
 
 const SECRETS = '/etc/nyx/secrets';
 const STATE_DIRECTORY = '/var/lib/nyx';
@@ -66,6 +67,7 @@ async function withHostChecks<Result>(
       host: thisHost(),
       version: VERSION,
       stateDirectory: STATE_DIRECTORY,
+      configurationFile: CONFIGURATION_FILE,
       catalogue: inspection.catalogue,
       fencing: inspection.fencing,
       resolveSecret: secretsIn(SECRETS),

@@ -33,6 +33,7 @@ export async function startDoctor({ ring, manager, agents, options, local, log }
       host: thisHost(),
       version: (await ring.status()).version,
       stateDirectory: options.stateDirectory,
+      configurationFile: options.configurationFile,
       ringPort: local.settings.ports.ring,
       catalogue: agents.catalogue,
       fencing: agents.fencing,

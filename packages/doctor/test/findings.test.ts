@@ -78,6 +78,7 @@ function healthy(id: 1 | 2): Changeable<HostFacts> {
     coupledAddresses: [],
     downInterfaces: [],
     hasWatchdogDevice: false,
+    emptyFile: null,
     disk: { path: '/var/lib/nyx', freeBytes: 2 ** 34 },
     missed: [],
   };
@@ -358,6 +359,9 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
       '10.0.9.2',
       '10.0.9.2, password: { secret: bmc }, ipmitool_path: /usr/bin/ipmitool',
     );
+  },
+  'configuration-file-empty': ({ beta }) => {
+    beta.emptyFile = '/etc/nyx/nyx.yaml';
   },
   'watchdog-unused': ({ alpha }) => {
     alpha.hasWatchdogDevice = true;

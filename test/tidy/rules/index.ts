@@ -13,6 +13,7 @@ import { leftovers } from './leftovers.ts';
 import { messageCatalog } from './message-catalog.ts';
 import { nameLists } from './name-lists.ts';
 import { outsidePaths } from './outside-paths.ts';
+import { redirections } from './redirections.ts';
 import { retiredTerms } from './retired-terms.ts';
 import { sizes } from './sizes.ts';
 import { strayFiles } from './stray-files.ts';
@@ -40,6 +41,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
   'outside-paths': outsidePaths,
   'test-names': testNames,
   'tests-without-time': testsWithoutTime,
+  redirections,
   leftovers,
 };
 

@@ -1,6 +1,7 @@
 import { withVersion } from '@nyx/config';
 import type { ConfigurationCheck } from '@nyx/contract';
-import { isNyxError } from '@nyx/foundation';
+import { isNyxError, NyxError } from '@nyx/foundation';
+import { updateFile } from '@nyx/foundation/files';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { CONFIGURATION_FILE, MANAGER_SILENT } from '../configuration-file.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
@@ -13,12 +14,15 @@ export const configShow: Command = {
   argumentsUsage: '',
   options: {
     version: { value: 'VERSION', help: 'Print the configuration as of this version' },
+    output: { value: 'FILE', help: 'Write the configuration to this file instead' },
   },
   details: [
     'The output is a configuration file that you can edit and apply. Its first line records the version, so that applying the file ' +
       'cannot overwrite changes made by others in the meantime. With --version, that line is omitted.',
+    "Use --output to replace a node's own file. It keeps the file's mode and owner, and changes nothing if the command fails, " +
+      'whereas a redirection by the shell would leave the file empty.',
   ],
-  examples: ['nyxctl config show > nyx.yaml', 'nyxctl config show --version 4'],
+  examples: ['nyxctl config show --output nyx.yaml', 'nyxctl config show --version 4'],
   async run(context, _given, options) {
     const version = options.value('version');
     const configuration =
@@ -27,10 +31,19 @@ export const configShow: Command = {
     // outdated, but the user wants to roll back to it.
     const text = version === null ? withVersion(configuration) : configuration.document;
     context.result(configuration);
-    context.terminal.printVerbatim(text.replace(/\n$/, ''));
+    const path = options.value('output');
+    if (path === null) context.terminal.printVerbatim(text.replace(/\n$/, ''));
+    else await writeConfiguration(context, path, text);
     return EXIT.done;
   },
 };
+
+async function writeConfiguration({ terminal }: CommandContext, path: string, text: string): Promise<void> {
+  await updateFile(path, text).catch((cause: Error) => {
+    throw new NyxError('NYX_CLI_FILE_NOT_WRITTEN', `Cannot write ${path}: ${cause.message}.`, { cause });
+  });
+  terminal.print(`Wrote the configuration to ${path}.`);
+}
 
 interface Checked {
   readonly check: ConfigurationCheck;

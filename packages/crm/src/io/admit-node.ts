@@ -38,7 +38,7 @@ function refuseChangedFiles({ nodes, committed }: Readonly<ClusterState>): void 
   if (!changed?.file) return;
   const [node, { path }] = [changed.name, changed.file];
   throw new NyxError('NYX_CLUSTER_FILE_DIFFERS', t`${path} on ${node} differs from the current configuration`, {
-    remedy: `To discard the local changes, run on ${node}: nyxctl config show > ${path}. Then join the new host again.`,
+    remedy: `To discard the local changes, run on ${node}: nyxctl config show --output ${path}. Then join the new host again.`,
   });
 }
 

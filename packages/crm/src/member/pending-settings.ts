@@ -58,12 +58,12 @@ function procedure({ self, path, ring }: RunningSettings, configuration: Cluster
   if (allAtOnce.length > 0 || (needsReload && restart.length > 0) || !keepsLinks(ring, configuration))
     return [
       t`All nodes must restart together. Services keep running, but cannot fail over meanwhile.`,
-      t`First run: nyxctl maintenance on. On every node, run: nyxctl config show > ${path} && systemctl stop nyxd. When all have stopped, run on every node: systemctl start nyxd. When all are online, run: nyxctl maintenance off`,
+      t`First run: nyxctl maintenance on. On every node, run: nyxctl config show --output ${path} && systemctl stop nyxd. When all have stopped, run on every node: systemctl start nyxd. When all are online, run: nyxctl maintenance off`,
     ];
-  if (needsReload) return [t`Run on ${self}: nyxctl config show > ${path} && nyxctl reload`];
+  if (needsReload) return [t`Run on ${self}: nyxctl config show --output ${path} && nyxctl reload`];
   return [
     effectOfRestart(self, configuration),
-    t`Restart one node at a time, while all nodes are online. Run on ${self}: nyxctl config show > ${path} && systemctl restart nyxd`,
+    t`Restart one node at a time, while all nodes are online. Run on ${self}: nyxctl config show --output ${path} && systemctl restart nyxd`,
   ];
 }
 

@@ -326,7 +326,7 @@ const divergenceWarnings = ({ state }: StatusInput): Warning[] =>
     warning(
       'NYX_CLUSTER_DIVERGED',
       t`${entry.node} changed the configuration while separated from the other nodes (${renderPhrase(entry.versions)}); its configuration is saved on ${entry.node}`,
-      t`Compare the saved and the current configuration. To use the saved one, run on ${entry.node}: nyxctl config apply ${entry.file}. To keep the current one, run: nyxctl config show > FILE; nyxctl config apply FILE`,
+      t`Compare the saved and the current configuration. To use the saved one, run on ${entry.node}: nyxctl config apply ${entry.file}. To keep the current one, run: nyxctl config show --output FILE && nyxctl config apply FILE`,
     ),
   );
 

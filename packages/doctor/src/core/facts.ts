@@ -120,6 +120,8 @@ export const HostFacts = Type.Object({
   /** The kernel can move the ring's heap to a disk. */
   canSwap: Type.Boolean(),
   hasWatchdogDevice: Type.Boolean(),
+  /** The path of the host's configuration file, if that exists and is empty. */
+  emptyFile: Nullable(Type.String()),
   /** Free space on the file system that holds the cluster state. */
   disk: Nullable(Type.Object({ path: Type.String(), freeBytes: Type.Number() })),
   /** Pacemaker's handlers in DRBD's configuration files. */

@@ -78,6 +78,22 @@ const nyxNotEnabled: FindingKind = {
       })),
 };
 
+const configurationFileEmpty: FindingKind = {
+  severity: 'fault',
+  look: ({ hosts }) =>
+    hosts.flatMap(({ node, facts: { emptyFile, ring } }) =>
+      emptyFile === null
+        ? []
+        : {
+            nodes: [node],
+            message: t`${emptyFile} is empty on ${node}: Nyx cannot start or restart there`,
+            remedy: ring
+              ? t`Run on ${node}: nyxctl config show --output ${emptyFile}`
+              : t`Copy the file from another node or from a backup. Then run on ${node}: systemctl start nyxd`,
+          },
+    ),
+};
+
 const orderingCycle: FindingKind = {
   severity: 'fault',
   look: ({ hosts }) =>
@@ -232,6 +248,7 @@ export const SERVICES = {
   'only-observing': onlyObserving,
   'handover-unfinished': fromStatus(UNFINISHED),
   'nyx-not-enabled': nyxNotEnabled,
+  'configuration-file-empty': configurationFileEmpty,
   'ordering-cycle': orderingCycle,
   'version-differs': versionDiffers,
 } as const satisfies Readonly<Record<string, FindingKind>>;

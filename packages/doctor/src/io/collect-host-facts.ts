@@ -57,6 +57,8 @@ export interface HostCheckContext {
   readonly version: string;
   /** The state directory, `/var/lib/nyx`. It may not exist yet. */
   readonly stateDirectory: string;
+  /** The path of the host's own configuration file. It may not exist yet. */
+  readonly configurationFile: string;
   /** The `ring-port` with which a running node has started. The configuration may have changed since. */
   readonly ringPort?: number;
   readonly catalogue: AgentCatalogue;
@@ -104,6 +106,7 @@ export async function collectHostFacts(
   const misnamed = part(t`DRBD's host names`, misnamedSectionsIn('/etc', look.host.hostName, addresses), []);
   const policies = part(t`the host's DRBD configuration`, readDrbdPolicies(configuration), []);
   const cyclic = cyclicUnits();
+  const emptyFile = part(t`the configuration file`, pathIfEmpty(look.configurationFile), null);
   const testingWitness = lacksSecrets
     ? null
     : part(t`the witness`, witnessFacts({ ...look, node }, configuration), null);
@@ -144,6 +147,7 @@ export async function collectHostFacts(
     unprivilegedPortStart: await readFile(UNPRIVILEGED_PORT_START, 'utf8').then(Number, () => null),
     canSwap: await canSwapToDisk(),
     hasWatchdogDevice: existsSync('/dev/watchdog'),
+    emptyFile: await emptyFile,
     disk,
     drbdHandlers,
     drbdPolicies: await policies,
@@ -152,6 +156,12 @@ export async function collectHostFacts(
     missed,
   };
 }
+
+const pathIfEmpty = (path: string): Promise<string | null> =>
+  readFile(path, 'utf8').then(
+    (text) => (text.trim() === '' ? path : null),
+    () => null,
+  );
 
 async function floatingAddressFacts(
   configuration: ClusterConfiguration | null,

@@ -260,7 +260,7 @@ export const CLUSTER_ERRORS = {
   NYX_CLUSTER_FILE_DIFFERS: {
     meaning: "A node's configuration file differs from the cluster's current configuration.",
     remedy:
-      'To keep the current configuration: nyxctl config show > FILE. To preview what the file would change: nyxctl config plan FILE',
+      'To keep the current configuration: nyxctl config show --output FILE. To preview what the file would change: nyxctl config plan FILE',
   },
   NYX_CLUSTER_SETTINGS_PENDING: {
     meaning: 'A setting of the current configuration is not in effect on a node until nyxd reloads or restarts there.',

@@ -21,4 +21,4 @@ export {
   shareWithGroup,
   trustedRealPath,
 } from './trusted-path.ts';
-export { createFile, replaceFile, replaceFileSync, syncDirectory } from './write-file.ts';
+export { createFile, replaceFile, replaceFileSync, syncDirectory, updateFile } from './write-file.ts';

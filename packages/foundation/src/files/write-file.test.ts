@@ -11,7 +11,7 @@ import {
   openForUpdate,
   withTrustedPath,
 } from './trusted-path.ts';
-import { createFile, replaceFile, replaceFileSync } from './write-file.ts';
+import { createFile, replaceFile, replaceFileSync, updateFile } from './write-file.ts';
 
 const OTHER_USER = 65534;
 let root: string;
@@ -51,9 +51,38 @@ describe.each<[string, (path: string) => unknown]>([
   });
 });
 
+describe('updateFile', () => {
+  test('keeps the mode, the owner, a trusted link and the neighboring files', async () => {
+    const owner = process.geteuid?.() === 0 ? { uid: OTHER_USER, gid: OTHER_USER } : fs.statSync(at('private/victim'));
+    fs.chownSync(at('private/victim'), owner.uid, owner.gid);
+    fs.chmodSync(at('private/victim'), 0o664);
+    fs.writeFileSync(at('private/victim.new'), 'draft');
+    fs.symlinkSync(at('private/victim'), at('private/link'));
+    await updateFile(at('private/link'), 'new');
+    expect(fs.lstatSync(at('private/victim'))).toMatchObject({
+      mode: fs.constants.S_IFREG | 0o664,
+      uid: owner.uid,
+      gid: owner.gid,
+    });
+    expect([read('private/victim'), read('private/victim.new')]).toEqual(['new', 'draft']);
+    expect(fs.readdirSync(at('private'))).toEqual(['link', 'victim', 'victim.new']);
+  });
+
+  test('creates a private file', async () => {
+    await updateFile(at('private/file'), 'new');
+    expect(fs.lstatSync(at('private/file')).mode).toBe(fs.constants.S_IFREG | 0o600);
+  });
+
+  test('replaces nothing but a regular file', async () => {
+    execFileSync('mkfifo', [at('private/fifo')]);
+    await expect(updateFile(at('private/fifo'), 'new')).rejects.toMatchObject({ code: 'EINVAL' });
+  });
+});
+
 describe.each<[string, (path: string) => Promise<void>]>([
   ['createFile', (path) => createFile(path, '')],
   ['replaceFile', (path) => replaceFile(path, '')],
+  ['updateFile', (path) => updateFile(path, '')],
   ['createDirectories', (path) => createDirectories(join(path, 'below'))],
   ['ensureOwnDirectory', (path) => ensureOwnDirectory(path)],
 ])('%s', (_, write) => {

@@ -3,10 +3,10 @@
  * link, FIFO or file that was already there. All functions fail with the file system's error; see also `trusted-path.ts`.
  */
 import { randomUUID } from 'node:crypto';
-import { renameSync, rmSync, writeFileSync } from 'node:fs';
-import { link, open, rename, unlink } from 'node:fs/promises';
+import { renameSync, rmSync, type Stats, writeFileSync } from 'node:fs';
+import { link, lstat, open, rename, unlink } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
-import { withTrustedPath } from './trusted-path.ts';
+import { trustedRealPath, withTrustedPath } from './trusted-path.ts';
 
 const PRIVATE = 0o600;
 
@@ -23,9 +23,11 @@ async function writeExclusively(
   path: string,
   content: string | Uint8Array,
   { mode = PRIVATE, isDurable = true }: WriteOptions,
+  owner?: Pick<Stats, 'uid' | 'gid'>,
 ): Promise<void> {
-  const file = await open(path, 'wx', mode);
+  const file = await open(path, 'wx', owner ? PRIVATE : mode);
   try {
+    if (owner) await file.chown(owner.uid, owner.gid);
     // The umask may have removed permissions.
     if (mode !== PRIVATE) await file.chmod(mode);
     await file.writeFile(content);
@@ -52,6 +54,31 @@ export const replaceFile = (path: string, content: string | Uint8Array, options:
     await rename(temporary, target).catch((error: unknown) => discard(temporary).then(() => Promise.reject(error)));
     if (options.isDurable ?? true) await syncDirectory(directory);
   });
+
+const ifMissing =
+  <Value>(value: Value) =>
+  (error: NodeJS.ErrnoException): Value => {
+    if (error.code !== 'ENOENT') throw error;
+    return value;
+  };
+
+/**
+ * Durably replaces the content of an operator's file, or leaves it as it was. The file keeps its mode and its owner, and a trusted
+ * symbolic link stays one. A new file is private. Rejects with `EINVAL` if anything but a regular file is at `path`.
+ */
+export async function updateFile(path: string, content: string): Promise<void> {
+  const real = await trustedRealPath(path).catch(ifMissing(path));
+  await withTrustedPath(dirname(real), async (directory) => {
+    const target = `${directory}/${basename(real)}`;
+    const old = await lstat(target).catch(ifMissing(undefined));
+    if (old && !old.isFile()) throw Object.assign(new Error(`${path} is not a regular file`), { code: 'EINVAL' });
+    // The operator may have a file with any fixed name, and the manager may be writing the same path.
+    const temporary = `${target}.${randomUUID()}`;
+    await writeExclusively(temporary, content, old ? { mode: old.mode & 0o777 } : {}, old);
+    await rename(temporary, target).catch((error: unknown) => discard(temporary).then(() => Promise.reject(error)));
+    await syncDirectory(directory);
+  });
+}
 
 /** Durably creates a file that only its owner can read. Rejects with `EEXIST` if anything is at `path`. */
 export const createFile = (path: string, content: string | Uint8Array): Promise<void> =>

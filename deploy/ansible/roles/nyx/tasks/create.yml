@@ -25,7 +25,7 @@
             /usr/sbin/nyxctl config show
             cat
           } | /usr/sbin/nyxctl config apply --reason Ansible -
-          /usr/sbin/nyxctl config show > /etc/nyx/nyx.yaml
+          /usr/sbin/nyxctl config show --output /etc/nyx/nyx.yaml
           systemctl restart nyxd
           /usr/sbin/nyxctl setup --timeout {{ nyx_wait_seconds }}s # Only waits until the node is ready.
         stdin: "{{ nyx_ring_sections | join('\n') }}"

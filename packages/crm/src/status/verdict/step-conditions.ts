@@ -59,7 +59,6 @@ function blockersIn(facts: HealthFacts, problems: readonly ProblemDraft[]) {
   const unrecorded = problems.find((each) => hasCode(each, 'NYX_CLUSTER_WITNESS_NOT_RECORDED'));
   const uncleared = problems.find(({ nextStep }) => nextStep?.action?.type === 'cleanup' && nextStep.action.resource);
   const ban = problems.find((each) => hasCode(each, 'NYX_CLUSTER_RESOURCE_BANNED'));
-  const fullDisk = problems.find((each) => hasCode(each, 'NYX_CLUSTER_DISK_FULL'));
   const missingVote = facts.canConfigure ? undefined : problems.find(({ kind, code }) => kind === 'node' && !code);
   const absence = isPermitted('commit')
     ? undefined
@@ -72,8 +71,6 @@ function blockersIn(facts: HealthFacts, problems: readonly ProblemDraft[]) {
   return ({ kind, code, nextStep, needsChange }: ProblemDraft): ProblemDraft | undefined => {
     // The absent node could win at the witness with outdated data.
     if (kind === 'node' && code === undefined) return facts.isRecovered ? unrecorded : undefined;
-    // The step overwrites the configuration file, which would be left empty.
-    if (code === ('NYX_CLUSTER_SETTINGS_PENDING' satisfies NyxErrorCode)) return fullDisk ?? unwritable;
     const { type, node, resource } = nextStep?.action ?? {};
     // The end of cluster-wide maintenance mode fences a lost node first.
     if (type === 'end-maintenance' && !node && !resource && absence?.kind === 'node' && isPermitted('fence'))
