@@ -317,6 +317,23 @@ describe('clone instances', () => {
     expect(promoted).toEqual([['node-1']]);
   });
 
+  it('are notified of a promotion that outlives all managers, whose stored state had missed its dispatch', () => {
+    const cluster = started({
+      agent: (operation, node) =>
+        listening.agent?.(operation, node) ?? (operation.kind === 'promote' ? { durationMs: 5000 } : null),
+    });
+    cluster.submit('node-1', { type: 'move', resource: DATA, node: 'node-2' });
+    cluster.runUntil(() => cluster.log.includes(`promote ${DATA} node-2`));
+    for (const node of ['node-1', 'node-2']) {
+      cluster.restartManager(node);
+      expect(cluster.onDisk(node)?.instances.filter(({ state }) => state === 'promoting')).toEqual([]);
+    }
+    notifications.splice(0);
+    cluster.runUntil(() => cluster.placeOf('web') === 'node-2');
+    cluster.settle();
+    expect(notifications.toSorted()).toEqual(['node-1 post promote', 'node-2 post promote']);
+  });
+
   it('whose notify operation fails do not block other operations', () => {
     const cluster = started({ agent: ({ kind }) => (kind === 'notify' ? { exitCode: 1 } : null) });
     cluster.expectService('node-1');
