@@ -245,3 +245,45 @@ it.each([
   scene.runFor(5000);
   expect([count('promote data node-1'), scene.placeOf('disk'), scene.fenced]).toEqual([1, 'node-2', []]);
 });
+
+describe('a fallback that cannot go on', () => {
+  it.each(['stop disk', 'demote data'])('ends while its failed %s keeps blocking', (operation) => {
+    const { scene, faults, crashThrice } = withBrokenStandby();
+    faults.set(new RegExp(`${operation} node-2`), FAILS);
+    crashThrice();
+    scene.runFor(3000);
+    expect.soft(scene.core('node-1').state.instances.flatMap(({ fallback }) => fallback ?? [])).toEqual(['over']);
+    // The block belongs to the failed operation, not to the failures that have caused the failover.
+    scene.ask('node-1', { type: 'cleanup', resource: 'web', node: 'node-1' });
+    scene.runFor(WATCH_MS);
+    expect(scene.fenced).toEqual([]);
+  });
+
+  it('spares no node from fencing once a boot has ended the block', () => {
+    const { scene, faults, crashThrice } = withBrokenStandby();
+    faults.set(/demote data node-2/, FAILS);
+    crashThrice();
+    scene.runFor(3000);
+    faults.set(/data node-2|web node-2/, {});
+    scene.kill('node-2');
+    scene.runFor(1000);
+    scene.boot('node-2');
+    scene.runUntil(() => scene.placeOf('web') === 'node-1');
+    scene.settle();
+    scene.ask('node-1', { type: 'cleanup', resource: 'web', node: 'node-2' });
+    scene.settle();
+    faults.set(/stop disk node-1/, FAILS);
+    scene.ask('node-1', { type: 'standby', nodes: ['node-1'], stopServices: true });
+    scene.runUntil(() => scene.fenced.includes('fenced node-1 by node-2'), 30_000, 'fencing');
+  });
+
+  it('blocks on a stop that fails while its manager restarts', () => {
+    const { scene, faults, crashThrice, untilNext } = withBrokenStandby();
+    faults.set(/stop disk node-2/, { ...FAILS, durationMs: 3000 });
+    crashThrice();
+    untilNext('stop disk node-2');
+    scene.restartManager('node-2', 2000);
+    scene.runFor(WATCH_MS);
+    expect([scene.placeOf('disk'), scene.fenced]).toEqual(['node-2', []]);
+  });
+});

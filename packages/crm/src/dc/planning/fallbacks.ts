@@ -7,6 +7,7 @@
  */
 
 import { allowsRetry, namesInState, primitiveOf, serviceLayout, topLevelOf } from '@nyx/config';
+import { hasDeadline } from '../../replicated/machines/node-machine.ts';
 import { type Moment, toEpochMs } from '../../replicated/messages/moment.ts';
 import type { FallbackUpdate } from '../../replicated/messages/retry-messages.ts';
 import { missingNames } from '../../replicated/rules/failure-expiry.ts';
@@ -57,13 +58,13 @@ function nextStep(view: View, home: Instance): 'begin' | 'end' | { readonly wait
   const reach = reachOfFallback(configuration, home.resource);
   const names = membersOf(view, [...reach]).flatMap((placed) => namesInState(configuration, placed));
   const instances = instancesOf(state, names);
-  const isStuck = instances.some(({ failures }) => failures.some(({ latest }) => isRelease(latest.operation)));
-  if (home.fallback === 'running') {
-    const isProbing = instances.some((each) => each.state === 'unknown' && isNodeOnline(state, each.node));
-    // The phase is what keeps a failed stop from getting its node fenced.
-    return isStuck || isProbing || hasWork(view, names) ? { waitUntilMs: Infinity } : 'end';
-  }
   if (hasWork(view, names)) return { waitUntilMs: Infinity };
+  if (home.fallback === 'running') {
+    // A stop continues while its manager restarts, and its failure must still count as part of the fallback.
+    const isProbing = instances.some((each) => each.state === 'unknown' && isNodeOnline(state, each.node));
+    return isProbing || state.nodes.some(hasDeadline) ? { waitUntilMs: Infinity } : 'end';
+  }
+  const isStuck = instances.some(({ failures }) => failures.some(({ latest }) => isRelease(latest.operation)));
   const failedMs = failedStartMs(view, home);
   if (isStuck || failedMs === null || !isWaivable(view, home) || !isFit(findNode(state, home.node))) return 'end';
   const isProbed = configuration.clients.some(({ service }) => reach.has(service));

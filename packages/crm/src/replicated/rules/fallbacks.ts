@@ -5,7 +5,7 @@
  * |------------|-------------------------------------------------------------------------------------------------------|
  * | none       | Failed monitors have not banned the instance since its failures were last cleared.                    |
  * | `possible` | They have just done so, and nothing but that failover has happened since.                             |
- * | `running`  | The ban is waived, and the service is on its way back, or a failed stop or demotion has blocked that. |
+ * | `running`  | The ban is waived, and the operations of the way back have not all ended.                             |
  * | `over`     | The fallback has been made or missed. Only clearing the failures allows another one.                  |
  */
 
@@ -46,8 +46,13 @@ export function noteFailureForFallbacks(view: ConfiguredState, failed: Instance,
   for (const each of state.instances) {
     const isOpen = each.fallback === 'possible' || each.fallback === 'running';
     if (!isOpen || !reachOfFallback(configuration, each.resource).has(topLevelOf(placed))) continue;
-    if (each.fallback === 'possible') each.fallback = 'over';
-    else restoreBan(each);
+    if (each.fallback === 'possible') {
+      each.fallback = 'over';
+      continue;
+    }
+    restoreBan(each);
+    if (!hasTimedOut)
+      failed.failures = failed.failures.map((own) => (own.latest === failure ? { ...own, isFromFallback: true } : own));
   }
 }
 

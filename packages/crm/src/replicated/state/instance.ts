@@ -103,6 +103,8 @@ const InstanceFailure = ReadonlyFields({
   predatesProbe: Flag,
   /** A retry or a fallback has lifted the ban that the count causes. The next failure of the instance restores it. */
   isWaived: Type.Optional(Flag),
+  /** The stop or demotion was part of a fallback, so it blocks the resource whatever its `on-fail` says. */
+  isFromFallback: Type.Optional(Type.Literal(true)),
 });
 
 /** Whether the node may restart (or promote) the instance while a peer is unreachable. See `rules/ownership.ts`. */
