@@ -3,7 +3,7 @@
 import { NyxError, t } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { MetaAttributes, PrimitiveModel, ResourceAgent, ResourceModel } from '../model/resource.ts';
-import { primitivesIn } from '../model/resource-tree.ts';
+import { configuredTree, primitivesIn } from '../model/resource-tree.ts';
 import { type Discovery, discoveryIn } from './discovery.ts';
 import { cloneSettings, isFenceDevice, type SettingsContext, slotSettings } from './settings.ts';
 import type { CloneSettings, Slot } from './slot.ts';
@@ -38,9 +38,14 @@ export function compileResources(model: ClusterModel): readonly CompiledResource
   });
 }
 
+/** A CIB need not mark a device that unfences by its agent's metadata. A resource that requires unfencing then shows that it has one. */
 const hasUnfencing = ({ fenceDevices, resources }: ClusterModel): boolean =>
   fenceDevices.some(({ provides }) => provides === 'unfencing') ||
-  resources.flatMap(primitivesIn).some((each) => isFenceDevice(each) && each.meta.provides === 'unfencing');
+  resources.flatMap(configuredTree).some(concernsUnfencing);
+
+const concernsUnfencing = (resource: ResourceModel): boolean =>
+  resource.meta.requires === 'unfencing' ||
+  (resource.kind === 'primitive' && isFenceDevice(resource) && resource.meta.provides === 'unfencing');
 
 function compileResource(context: SettingsContext, discovery: Discovery, definition: ResourceModel): CompiledResource {
   const { model } = context;

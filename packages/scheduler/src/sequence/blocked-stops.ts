@@ -8,7 +8,7 @@
 import { type Activation, type Dependency, isActivation, OPPOSITE, type Relations } from '../compile/relations.ts';
 import type { Slot } from '../compile/slot.ts';
 import type { PlanReason } from '../model/plan-reason.ts';
-import { block, type Deactivation, type Demand, findDemand, quorumTakes } from './demands.ts';
+import { block, type Deactivation, type Demand, findDemand, quorumTakes, requiresFencing } from './demands.ts';
 import type { Situation } from './situation.ts';
 import { entryOf, type ReachedCopy, type SlotState } from './slot-state.ts';
 
@@ -21,6 +21,8 @@ interface Stuck {
   readonly copy: ReachedCopy;
   readonly activation: Activation;
   readonly reason: PlanReason | null;
+  /** True if a later member of the slot's group is blocked or unmanaged. */
+  readonly isHeld?: boolean;
 }
 
 interface Facts {
@@ -55,16 +57,19 @@ export function blockedStops(
   const seen = new Set<string>();
   // The list grows during the iteration.
   for (const each of stuck) {
-    const { state, copy, activation } = each;
-    const key = `${state.slot.id} ${copy.node} ${activation}`;
+    const { state, copy, activation, isHeld = state.isBlocked } = each;
+    const key = `${state.slot.id} ${copy.node} ${activation} ${isHeld}`;
     if (seen.has(key)) continue;
     seen.add(key);
     if (state.isBlocked || mayBeBlocked(facts, each)) keep(each);
     const keeps = (role: Activation): boolean =>
       role === 'start' || (activation === 'promote' && copy.role === 'Promoted');
     const after = (task: Deactivation) => ({ code: 'unrunnable', resource: state.slot.id, task }) as const;
-    for (const dependency of dependenciesOf.get(state.slot) ?? [])
-      if (keeps(dependency.then)) stuck.push(...neededBy(facts, dependency, copy, after(OPPOSITE[dependency.then])));
+    for (const dependency of dependenciesOf.get(state.slot) ?? []) {
+      if (!keeps(dependency.then)) continue;
+      for (const needed of neededBy(facts, dependency, copy, after(OPPOSITE[dependency.then])))
+        stuck.push(isHeld && dependency.constraint === null ? { ...needed, isHeld } : needed);
+    }
     for (const { first, then } of precedencesOf.get(state.slot) ?? []) {
       if (isActivation(first.operation) || isActivation(then.operation) || !keeps(OPPOSITE[first.operation])) continue;
       if (!intendsToStay(facts, state, copy, OPPOSITE[first.operation]))
@@ -88,11 +93,15 @@ export function bySlot<Relation>(
 /**
  * A failed copy is recovered even under a stuck one, and without quorum every stop is attempted. Neither applies on a
  * node that shuts down, because that node is fenced if anything is left running.
+ *
+ * Neither applies to a held member of a group, whose stop could take a file system away under a process that the cluster must
+ * not touch. Without quorum, that is safe only if the majority fences the node before it takes over.
  */
-function mayBeBlocked({ situation: { model, observation } }: Facts, { state, copy }: Stuck): boolean {
+function mayBeBlocked({ situation: { model, observation } }: Facts, { state, copy, isHeld }: Stuck): boolean {
   if (copy.ending !== null) return false;
   if (entryOf(observation.nodes, copy.node).isShuttingDown) return true;
-  return copy.recovery === null && quorumTakes(model, state.slot) === null;
+  const mayKeepRole = quorumTakes(model, state.slot) === null;
+  return isHeld ? mayKeepRole || requiresFencing(state.slot) : mayKeepRole && copy.recovery === null;
 }
 
 const copiesOf = (
@@ -119,18 +128,24 @@ function neededBy(facts: Facts, dependency: Dependency, { node }: ReachedCopy, r
   return (staying ? [staying] : candidates).flatMap(({ copies }) => copies);
 }
 
-/** An unmanaged dependent keeps its prerequisites up on its node, unless they fail, are multiple-active or lose quorum. */
+/**
+ * An unmanaged dependent keeps its prerequisites up on its node, unless they are multiple-active. Outside its group, a failure
+ * or the loss of quorum also ends that.
+ */
 function neededByUnmanaged(facts: Facts, dependency: Dependency): readonly Stuck[] {
-  if (!dependency.isSymmetric || !facts.situation.model.quorate) return [];
+  const isHeld = dependency.constraint === null;
+  if (!dependency.isSymmetric || !(isHeld || facts.situation.model.quorate)) return [];
+  const counts = ({ copy }: Stuck): boolean => isHeld || copy.recovery === null;
   return dependency.dependents
     .filter(({ control }) => control !== 'managed')
     .flatMap((slot) => {
       const reason = { code: 'unrunnable', resource: slot.id, task: OPPOSITE[dependency.then] } as const;
       return copiesOf(facts, [slot], dependency.then, reason)
-        .filter(({ copy }) => copy.recovery === null)
+        .filter(counts)
         .flatMap(({ copy }) => neededBy(facts, { ...dependency, isLocal: true }, copy, reason));
     })
-    .filter(({ state, copy }) => state.control === 'managed' && state.copies.length === 1 && copy.recovery === null);
+    .filter((each) => each.state.control === 'managed' && each.state.copies.length === 1 && counts(each))
+    .map((each) => (isHeld ? { ...each, isHeld } : each));
 }
 
 /** True if neither the placement nor the slot's own state takes the copy out of the role. */

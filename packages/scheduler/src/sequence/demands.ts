@@ -114,12 +114,14 @@ function parameterChange(
   return change === 'reload' && definition.digests?.restart === undefined ? 'restart' : change;
 }
 
+export const requiresFencing = ({ requires }: Slot): boolean => requires === 'fencing' || requires === 'unfencing';
+
 /**
  * True if the slot comes up only after the fencing of the node. Even a slot that requires no fencing waits for a node that
  * is not lost, unless it is known to be stopped there.
  */
 export function awaitsFencing(model: ClusterModel, { slot, copies, knownOn }: SlotState, node: ObservedNode): boolean {
-  if (slot.requires === 'fencing' || slot.requires === 'unfencing') return true;
+  if (requiresFencing(slot)) return true;
   const isOpen = slot.discoverableOn.has(node.name) && !knownOn.has(node.name);
   return !isLost(model, node) && (isOpen || copies.some((copy) => copy.node === node.name));
 }

@@ -1,8 +1,8 @@
 /** Adds the waits that reach along a whole chain of dependencies, and not only to the next slot. */
 
-import type { Dependency } from '../compile/relations.ts';
+import { type Activation, type Dependency, OPPOSITE } from '../compile/relations.ts';
 import type { Slot } from '../compile/slot.ts';
-import { bySlot } from './blocked-stops.ts';
+import { bySlot, hasRole } from './blocked-stops.ts';
 import { quorumTakes } from './demands.ts';
 import { type Ordering, probesOf } from './ordering.ts';
 import { entryOf, sharedName } from './slot-state.ts';
@@ -11,27 +11,33 @@ import type { Strength, Waits } from './waits.ts';
 
 export function orderChains(ordering: Ordering, dependencies: readonly Dependency[]): void {
   const symmetric = dependencies.filter(({ isSymmetric }) => isSymmetric);
-  orderAroundStopped(ordering, symmetric);
+  orderAroundAbsent(ordering, symmetric, 'start');
+  const onPromotions = symmetric.filter(({ first }) => first === 'promote');
+  orderAroundAbsent(ordering, onPromotions, 'promote');
   orderAfterProbes(ordering, symmetric);
 }
 
-/** A slot that is already stopped has no stop that would pass the order on, so the stops on both sides of it are ordered. */
-function orderAroundStopped({ plans, waits }: Ordering, dependencies: readonly Dependency[]): void {
-  const stopsOf = (slot: Slot): readonly Step[] => ofKind(entryOf(plans, slot).changes, 'stop');
-  const stopping = [...plans.keys()].filter((slot) => stopsOf(slot).length > 0);
-  if (stopping.length < 2) return;
-  const chained = dependencies.filter(({ first, then, isLocal }) => first === 'start' && then === 'start' && !isLocal);
-  const dependenciesOn = bySlot(chained, ({ alternatives }) => alternatives.flat());
-  const dependentsOf = (slot: Slot) => (dependenciesOn.get(slot) ?? []).flatMap(({ dependents }) => dependents);
-  const stoppedDependentsOf = (slot: Slot) =>
-    dependentsOf(slot).filter((each) => entryOf(plans, each).state.copies.length === 0);
-  const stopsBeyond = collector(
+/** A slot that already lacks the role has no step that would pass the order on, so the steps on both sides of it are ordered. */
+function orderAroundAbsent({ plans, waits }: Ordering, dependencies: readonly Dependency[], role: Activation): void {
+  const endsOf = (slot: Slot, of: Activation): readonly Step[] => ofKind(entryOf(plans, slot).changes, OPPOSITE[of]);
+  const leaving = [...plans.values()].filter(({ changes }) => ofKind(changes, 'demote', 'stop').length > 0);
+  if (leaving.length < 2) return;
+  const byPrerequisite = bySlot(dependencies, ({ alternatives }) => alternatives.flat());
+  const dependenciesOn = (slot: Slot) => byPrerequisite.get(slot) ?? [];
+  const lacksRole = (slot: Slot): boolean => !entryOf(plans, slot).state.copies.some((copy) => hasRole(copy, role));
+  const absentIn = ({ dependents, then }: Dependency) =>
+    role === 'start' || then === role ? dependents.filter(lacksRole) : [];
+  const endsBeyond = collector(
     waits,
     'precedence',
-    (slot) => dependentsOf(slot).flatMap(stopsOf),
-    stoppedDependentsOf,
+    (slot) => dependenciesOn(slot).flatMap(({ dependents, then }) => dependents.flatMap((each) => endsOf(each, then))),
+    (slot) => dependenciesOn(slot).flatMap(absentIn),
   );
-  for (const slot of stopping) waits.add('precedence', stoppedDependentsOf(slot).flatMap(stopsBeyond), stopsOf(slot));
+  for (const { state } of leaving)
+    for (const dependency of dependenciesOn(state.slot)) {
+      const ends = new Set(absentIn(dependency).flatMap(endsBeyond));
+      waits.add('precedence', [...ends], endsOf(state.slot, dependency.first));
+    }
 }
 
 /**

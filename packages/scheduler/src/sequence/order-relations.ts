@@ -92,7 +92,7 @@ function orderDependency(context: Context, dependency: Dependency): void {
     waits.add('dependency', steps, seenFrom(node).changes);
   waits.add('precedence', deactivations, [
     ...(isLocal ? ofAll(OPPOSITE[first]) : []),
-    ...ofKind(migrations, 'migrateTo'),
+    ...ofKind(migrations, 'migrateTo', 'stop'),
   ]);
   // If a migration loses its target before it has ended, the plan has a restart, but the next one has another migration.
   const arrivals = ofKind(migrations, 'migrateFrom').filter(isInFlight);
@@ -101,7 +101,7 @@ function orderDependency(context: Context, dependency: Dependency): void {
     const departures = needsItToRun ? ofKind(dependent.migration, 'stop') : [];
     for (const stop of departures)
       waits.add('dependency', [stop], ofKind(seenFrom(stop.node).changes, OPPOSITE[first]));
-    waits.add('precedence', departures, ofKind(migrations, 'stop'));
+    waits.add('precedence', departures, [...(isLocal ? ofAll(OPPOSITE[first]) : []), ...ofKind(migrations, 'stop')]);
     orderUnknownDependent(context, dependency, dependent, seenFrom);
   }
 }
@@ -116,12 +116,14 @@ function awaitedBeforeActivation(
 ): readonly SlotStep[] {
   const { isLocal } = dependency;
   const joining = steady.filter((each) => isJoining(context, each.node));
-  if (steady.length - joining.length >= minimumOf(dependency)) return onNode(changes, node);
+  // A probe may find a second copy of a steady prerequisite, which then restarts.
+  const probes = isLocal ? onNode(allProbes, node) : allProbes;
+  if (steady.length - joining.length >= minimumOf(dependency)) return [...onNode(changes, node), ...probes];
   // The manager that is absent may have been stopping the prerequisite.
   const unconfirmed = joining.flatMap((each) =>
     each.members.map(({ state }) => context.awaitedProbe(state.slot, each.node)),
   );
-  return [...changes, ...(isLocal ? onNode(allProbes, node) : allProbes), ...unconfirmed];
+  return [...changes, ...probes, ...unconfirmed];
 }
 
 /** The last alternative does not change under a dependent that may be active: one that awaits its probe or its manager. */

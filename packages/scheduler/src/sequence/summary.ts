@@ -76,7 +76,8 @@ function entriesOf(plan: SlotPlan): readonly SummaryEntry[] {
   const stops = stopping.flatMap((copy) => {
     const stop = stepOn('stop', copy.node) as SlotStep;
     if (!blocked.includes(stop)) return entry('Stop', { ...stop, reason: blockedStart?.reason ?? stop.reason }, copy);
-    const isRestart = copy.node === target.node && copy.recovery === null && stop.reason?.code !== 'no-quorum';
+    const lacksQuorum = plan.demands.some(({ reason }) => reason?.code === 'no-quorum');
+    const isRestart = copy.node === target.node && copy.recovery === null && !lacksQuorum;
     return isRestart ? entry('Restart', stop, copy, copy) : entry('Stop', stop, copy);
   });
   if (stops.length > 0) return stops;

@@ -4,6 +4,7 @@ import {
   type ClusterModel,
   type ColocationConstraint,
   type LocationConstraint,
+  type OperationRecord,
   type OrderConstraint,
   type OrderedOperation,
   type PrimitiveModel,
@@ -72,6 +73,12 @@ function promotedOn(node: string, resource: string, monitorExitCode = 8): Resour
     { ...done, id: 'monitor', operation: 'monitor', callId: 2, ...monitor },
   ];
   return { node, resource, operations };
+}
+
+/** Returns a history with one operation, which has succeeded unless `result` has another exit code. */
+function afterOperation(node: string, resource: string, result: Partial<OperationRecord>): ResourceHistory {
+  const done = { id: 'latest', operation: 'start', intervalMs: 0, callId: 1, status: 'done' } as const;
+  return { node, resource, operations: [{ ...done, exitCode: 0, expectedExitCode: 0, ...result }] };
 }
 
 interface Situation {
@@ -156,12 +163,12 @@ describe('a dependent', () => {
     expect(all).toEqual(['stop web n1']);
   });
 
-  it('stops before the recovery of its prerequisite, which an unmanaged member does not hold up', () => {
+  it('stays down while an unmanaged member holds up the recovery of its prerequisite', () => {
     const members = [dummy('db'), dummy('queue', { 'is-managed': 'false' })];
     const crashed = runningOn('n1', 'db').operations.map((each) =>
       each.intervalMs > 0 ? { ...each, exitCode: 7 } : each,
     );
-    const { all, first } = planFor({
+    const { all } = planFor({
       resources: [
         { kind: 'clone', id: 'base', meta: {}, child: { kind: 'group', id: 'base', meta: {}, members } },
         dummy('web'),
@@ -173,8 +180,7 @@ describe('a dependent', () => {
       orders: [order('base', 'web')],
       locations: [locate('base', 'n2', -INFINITY)],
     });
-    expect(first).toEqual(['stop web n1']);
-    expect(all).toEqual(['start db n1', 'start web n1', 'stop db n1', 'stop web n1']);
+    expect(all).toEqual(['stop web n1']);
   });
 
   const following = (cache: ResourceModel, active: readonly string[]): Situation => ({
@@ -298,6 +304,99 @@ it('starts no member of a group on another node while a blocked member keeps the
     locations: [locate('service', 'n1', -INFINITY)],
   });
   expect(all).toEqual([]);
+});
+
+describe.each([
+  ['unmanaged', dummy('db', { 'is-managed': 'false' }), runningOn('n1', 'db')],
+  [
+    'blocked',
+    { ...dummy('db'), operations: [{ name: 'stop', intervalMs: 0, onFail: 'block' }] },
+    afterOperation('n1', 'db', { operation: 'stop', exitCode: 1 }),
+  ],
+] as const)('a member of a group that is %s', (_, db, history) => {
+  const withDisk = (disk: PrimitiveModel, state: ResourceHistory): ClusterModel =>
+    modelOf({
+      resources: [{ kind: 'group', id: 'service', meta: {}, members: [disk, dummy('address'), db] }],
+      active: [state, runningOn('n1', 'address'), history],
+      orders: [],
+    });
+  const changesOfDisk = (model: ClusterModel): readonly string[] =>
+    schedule(model)
+      .summary.filter(({ resource }) => resource === 'disk')
+      .map(({ verb, blocked }) => (blocked ? `${verb} blocked` : verb));
+
+  it('keeps an earlier member from being recovered', () => {
+    const failed = afterOperation('n1', 'disk', { operation: 'monitor', intervalMs: 10_000, exitCode: 1 });
+    expect(changesOfDisk(withDisk(dummy('disk'), failed))).toEqual(['Stop blocked']);
+  });
+
+  it.each([
+    ['fencing', 'Stop blocked'],
+    ['quorum', 'Stop'],
+  ])('leaves an earlier member that requires %s with "%s" when quorum is lost', (requires, change) => {
+    const model = withDisk(dummy('disk', { requires }), runningOn('n1', 'disk'));
+    expect(changesOfDisk({ ...model, quorate: false })).toEqual([change]);
+  });
+});
+
+describe('an order passes through', () => {
+  const promoted = (id: string): ResourceHistory => afterOperation('n1', id, { operation: 'promote' });
+
+  it('a stopped resource to a demotion', () => {
+    const { first } = planFor({
+      resources: [promotable('data'), dummy('files', STOPPED), dummy('web')],
+      active: [promoted('data'), runningOn('n2', 'data'), runningOn('n1', 'web')],
+      orders: [order('promote data', 'files'), order('files', 'web')],
+    });
+    expect(first).toEqual(['stop web n1']);
+  });
+
+  it('a stopped interleaved clone', () => {
+    const { first } = planFor({
+      resources: [clone('disk', STOPPED), clone('files'), clone('web')],
+      active: [runningOn('n1', 'disk'), runningOn('n1', 'web')],
+      orders: [order('disk', 'files'), order('files', 'web')],
+    });
+    expect(first).toEqual(['stop web n1']);
+  });
+
+  it('a clone that is promoted nowhere', () => {
+    const ids = ['disk', 'data', 'db'];
+    const { first } = planFor({
+      resources: ids.map(promotable),
+      active: ids.flatMap((id) => [id === 'data' ? runningOn('n1', id) : promoted(id), runningOn('n2', id)]),
+      orders: [order('promote disk', 'promote data'), order('promote data', 'promote db')],
+    });
+    expect(first).toEqual(['demote db n1']);
+  });
+});
+
+it('stops the source of a completed live migration after the dependents that stop', () => {
+  const ends = { migrateSource: 'n1', migrateTarget: 'n2' };
+  const { first } = planFor({
+    resources: [dummy('guest', { 'allow-migrate': 'true' }), dummy('web', STOPPED)],
+    active: [
+      afterOperation('n1', 'guest', { operation: 'migrate_to', ...ends }),
+      afterOperation('n2', 'guest', { operation: 'migrate_from', ...ends }),
+      runningOn('n1', 'web'),
+    ],
+    orders: [order('guest', 'web')],
+  });
+  expect(first).toEqual(['stop web n1']);
+});
+
+it('starts a dependent only after the probes of its running prerequisite', () => {
+  const model = modelOf({
+    resources: [dummy('db'), dummy('web')],
+    active: [runningOn('n1', 'db')],
+    orders: [order('db', 'web')],
+    locations: [locate('web', 'n1', INFINITY)],
+  });
+  const history = model.history.filter(({ resource, node }) => resource !== 'db' || node !== 'n2');
+  expect(schedule({ ...model, history }).graph.edges).toContainEqual({
+    first: 'db_monitor_0@n2',
+    then: 'web_start_0@n1',
+  });
 });
 
 it('keeps the failed monitor of an instance that is recovered into the unpromoted role', () => {

@@ -47,6 +47,19 @@ it('does not unfence a node again when a resource other than a fence device chan
   expect(actionsOf(document)).toEqual(['a:1_start_0@n2', 'a:1_stop_0@n2']);
 });
 
+it('takes a resource that requires unfencing as proof of a device that unfences', () => {
+  const { edges } = planOf(
+    smallCib({
+      nodes: ['n1'],
+      options: { 'stonith-enabled': 'true' },
+      resources: `<primitive id="f" ${DEVICE}/><primitive id="a" class="ocf" provider="heartbeat" type="Dummy"/>
+        <primitive id="b" class="ocf" provider="heartbeat" type="Dummy">
+          <meta_attributes id="m"><nvpair id="r" name="requires" value="unfencing"/></meta_attributes></primitive>`,
+    }),
+  ).graph;
+  expect(edges).toContainEqual({ first: 'fence_on@n1', then: 'a_monitor_0@n1' });
+});
+
 describe('a node that is being unfenced', () => {
   const device = `<primitive id="f" ${DEVICE}><meta_attributes id="m"><nvpair id="p" name="provides" value="unfencing"/></meta_attributes></primitive>`;
   const vm = `<primitive id="vm" class="ocf" provider="heartbeat" type="Dummy"><meta_attributes id="a"><nvpair id="b" name="allow-migrate" value="true"/></meta_attributes></primitive>`;
