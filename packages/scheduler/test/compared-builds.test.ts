@@ -31,6 +31,8 @@ const running = (...ids: string[]): string => ids.map((id) => did(id, [STARTED])
 const NODES = ['n1', 'n2'];
 const THREE = primitive('a') + primitive('b') + primitive('c');
 const FENCING = { 'stonith-enabled': 'true' };
+const STOPPED = { 'target-role': 'Stopped' };
+const PROMOTED = { operation: 'promote' };
 
 const TAKEOVER: SmallCib = {
   nodes: ['n1'],
@@ -65,24 +67,62 @@ const CLUSTERS = {
   newPrimary: {
     nodes: NODES,
     resources: clone('a', { promotable: 'true', notify: 'true' }),
-    history: { n1: did('a', [STARTED, { operation: 'promote' }]), n2: running('a') },
+    history: { n1: did('a', [STARTED, PROMOTED]), n2: running('a') },
     transient: { n2: { 'master-a': '10' } },
   },
   blockedDependent: {
     nodes: ['n1'],
-    resources: primitive('a') + primitive('b', { 'target-role': 'Stopped' }),
+    resources: primitive('a') + primitive('b', STOPPED),
     constraints: order('b', 'a'),
     history: { n1: did('a', [STARTED, { operation: 'stop', code: 1 }]) + running('b') },
   },
   leavingPrimary: {
     nodes: ['n1'],
     resources: clone('a', { promotable: 'true', 'target-role': 'Stopped' }),
-    history: { n1: did('a', [STARTED, { operation: 'promote' }]) },
+    history: { n1: did('a', [STARTED, PROMOTED]) },
   },
   orderedClone: { nodes: NODES, resources: clone('a', { ordered: 'true' }) },
+  stoppedBetween: {
+    nodes: ['n1'],
+    resources: primitive('a', STOPPED) + primitive('b') + primitive('c'),
+    constraints: order('a', 'b') + order('b', 'c'),
+    history: { n1: running('a', 'c') + did('b', [PROBED]) },
+  },
+  uniqueGroups: {
+    nodes: ['n1'],
+    resources: `<clone id="all">${meta('all', { 'globally-unique': 'true' })}<group id="g">${THREE}</group></clone>`,
+  },
+  belowMinimum: {
+    nodes: NODES,
+    resources: clone('a', { 'clone-min': '2' }) + primitive('b'),
+    constraints: `${order('a-clone', 'b')}<rsc_location id="l" rsc="b" node="n1" score="100"/>`,
+    history: { n1: running('a') },
+  },
+  twoPrimaries: {
+    nodes: [...NODES, 'n3'],
+    resources: clone('a', { promotable: 'true', 'promoted-max': '2' }),
+    history: { n1: did('a', [STARTED, PROMOTED]), n2: did('a', [STARTED, PROMOTED]), n3: running('a') },
+    transient: { n2: { 'master-a': '10' }, n3: { 'master-a': '10' } },
+  },
+  restart: {
+    nodes: ['n1'],
+    resources: primitive('a'),
+    history: { n1: did('a', [{ ...STARTED, parameters: { old: '1' } }]) },
+  },
+  unmanagedMember: {
+    nodes: ['n1'],
+    resources: `<group id="g">${primitive('b', STOPPED)}${primitive('c', { 'is-managed': 'false' })}</group>`,
+    history: { n1: running('b', 'c') },
+  },
+  blockedBesideFencing: {
+    ...TAKEOVER,
+    resources: device() + primitive('a', STOPPED) + primitive('b'),
+    constraints: order('a', 'b'),
+    history: { n1: did('b', [PROBED]) },
+  },
   blocked: {
     nodes: ['n1'],
-    resources: primitive('a', { 'target-role': 'Stopped' }) + primitive('b'),
+    resources: primitive('a', STOPPED) + primitive('b'),
     constraints: order('a', 'b'),
     history: { n1: did('a', [PROBED]) + did('b', [PROBED]) },
   },
@@ -128,11 +168,22 @@ it.each<[string, keyof typeof CLUSTERS, string, string]>([
   ['a mandatory order', 'chain', 'start a @n1', 'start c @n1'],
   ['a mandatory order', 'movingGroup', 'stop c @n1', 'stop a @n1'],
   ['a mandatory order', 'lostNode', 'fence=reboot @lost', 'stop b @n1'],
+  ['a mandatory order', 'stoppedBetween', 'stop c @n1', 'stop a @n1'],
+  ['a mandatory order', 'belowMinimum', 'start a @n2', 'start b @n1'],
   ['a stop before a shutdown', 'movingGroup', 'stop a @n1', 'shutdown @n1'],
   ['its turn', 'orderedClone', 'start a @n1', 'start a @n2'],
 ])('reports a plan that does not wait for %s in %s: %s before %s', (need, cluster, first, then) => {
   expect(differencesAfter(cluster, withoutWaitsOf(then))).toContain(
     `FAULT first plan: does not wait for ${need}: ${first} before ${then}`,
+  );
+});
+
+it('reports a member of a unique clone that does not wait for the previous member of its own instance', () => {
+  expect(differencesAfter('uniqueGroups', withoutWaitsOf('start b @n1'))).toEqual(
+    expect.arrayContaining([
+      'FAULT first plan: does not wait for a mandatory order: start a:0 @n1 before start b:0 @n1',
+      'FAULT first plan: does not wait for the probe of a prerequisite: probe a:0 @n1 before start b:0 @n1',
+    ]),
   );
 });
 
@@ -147,6 +198,7 @@ it('reports a mandatory order that the plan reverses, unless another order contr
 });
 
 const START_OF_B = { verb: 'start', detail: '', resource: 'b', node: 'n1' };
+const FENCING_OF_LOST = { verb: 'fence', detail: 'reboot', resource: '', node: 'lost' };
 
 it.each<[string, keyof typeof CLUSTERS, Change]>([
   ['FAULT first plan: fence less', 'takeover', withoutStep('fence=reboot @lost')],
@@ -161,6 +213,18 @@ it.each<[string, keyof typeof CLUSTERS, Change]>([
     () => ({ firstPlan: { steps: [{ ...START_OF_B, verb: 'stop' }], edges: [] } }),
   ],
   ['FAULT first plan: omits the old instance', 'newPrimary', withoutStep('demote a @n1')],
+  ['FAULT first plan: omits the old instance', 'twoPrimaries', withoutStep('demote a @n1')],
+  ['FAULT first plan: omits the old instance', 'restart', withoutStep('stop a @n1')],
+  [
+    'FAULT first plan: begins a blocked stop',
+    'unmanagedMember',
+    () => ({ firstPlan: { steps: [{ ...START_OF_B, verb: 'stop' }], edges: [] } }),
+  ],
+  [
+    'FAULT first plan: begins a blocked start',
+    'blockedBesideFencing',
+    () => ({ firstPlan: { steps: [FENCING_OF_LOST, START_OF_B], edges: [[0, 1]] } }),
+  ],
   ['FAULT first plan: has a cycle', 'chain', ({ firstPlan }) => ({ firstPlan: { ...firstPlan, edges: [[0, 0]] } })],
   ['FAULT outcome: does not settle', 'chain', () => ({ hasSettled: false })],
   ['first plan: drops another wait (optional order)', 'optional', withoutWaitsOf('start b @n1')],

@@ -3,8 +3,8 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Planned, PlannedInstance } from './answer.ts';
 import { type Difference, fault, question, without } from './difference.ts';
 import { compareFacts, outcomeOf } from './outcome.ts';
-import type { Relations } from './relations.ts';
-import type { Step } from './step.ts';
+import { primitiveOf, type Relations } from './relations.ts';
+import { followersOf, type Step } from './step.ts';
 import { CHANGING, compareWaits, FALLING, keyOf, keysToBegin } from './waits.ts';
 
 export function compareBuilds(theirs: Planned, ours: Planned, relations: Relations): readonly Difference[] {
@@ -40,17 +40,46 @@ function stepsDespiteBlock(theirs: Planned, ours: Planned, relations: Relations)
   const allowed = new Set(stepsOf(theirs).map((step) => keyOf(step, relations)));
   const isOf = (step: Step, { resource, currentNodes, nextNode }: PlannedInstance): boolean =>
     relations.nameOf(resource) === relations.nameOf(step.resource) &&
-    (!relations.isAnonymous(resource) || [...currentNodes, nextNode].includes(step.node));
+    (FALLING.includes(step.verb)
+      ? currentNodes.includes(step.node)
+      : !relations.isAnonymous(resource) || [...currentNodes, nextNode].includes(step.node));
   const toBegin = keysToBegin(ours, relations);
   return stepsOf(ours)
     .filter((step) => CHANGING.includes(step.verb) && blocked.some((instance) => isOf(step, instance)))
     .flatMap((step) => {
       const key = keyOf(step, relations);
       if (allowed.has(key) || !toBegin.has(key)) return [];
+      if (FALLING.includes(step.verb) && relations.mustStopAll)
+        return [question(`begins a blocked ${step.verb} without quorum`, key)];
+      const instances = blocked.filter((instance) => isOf(step, instance));
+      if (instances.every((instance) => followsFencing(step, instance, ours)))
+        return [question(`begins a blocked ${step.verb} after fencing`, key)];
+      if (instances.every((instance) => isApartFromUnmanaged(instance, relations)))
+        return [question(`begins a blocked ${step.verb} apart from an unmanaged member`, key)];
       return followsAbsentStart(step, ours, relations)
         ? [question(`begins a ${step.verb} that is ordered after an absent start`, key)]
         : [fault(`begins a blocked ${step.verb}`, key)];
     });
+}
+
+/** True if the step waits for the fencing of each node that the instance is on. That ends whatever has blocked it there. */
+function followsFencing(step: Step, { currentNodes }: PlannedInstance, { firstPlan }: Planned): boolean {
+  const followers = followersOf(firstPlan);
+  const isAwaited = (node: string): boolean =>
+    firstPlan.steps.some(
+      (each, index) =>
+        each?.verb === 'fence' && each.node === node && followers[index]?.has(firstPlan.steps.indexOf(step)),
+    );
+  return currentNodes.length > 0 && currentNodes.every(isAwaited);
+}
+
+/** An unmanaged member of a group can be using only the members on its own node. */
+function isApartFromUnmanaged({ resource, top, currentNodes }: PlannedInstance, relations: Relations): boolean {
+  const unmanaged = relations
+    .primitivesIn(top)
+    .filter((id) => id !== primitiveOf(resource) && relations.isUnmanaged(id));
+  const hasOne = (node: string): boolean => relations.activeOn(node).some((id) => unmanaged.includes(primitiveOf(id)));
+  return currentNodes.length > 0 && relations.nodes.some(hasOne) && !currentNodes.some(hasOne);
 }
 
 /** An order with a stop or a demotion only defines a sequence, so it needs no start that the plan does not have. */

@@ -2,7 +2,13 @@
  * What the configuration says about the resources of a comparison, and about their order. It shares no logic with the
  * scheduler, and follows `docs/reference/configuration.md`.
  */
-import { type ClusterModel, type OrderedOperation, type ResourceModel, resourceActivity } from '../../src/index.ts';
+import {
+  type ClusterModel,
+  type OrderedOperation,
+  type ResourceHistory,
+  type ResourceModel,
+  resourceActivity,
+} from '../../src/index.ts';
 import { configuredTree, primitivesIn } from '../../src/model/resource-tree.ts';
 
 type Order = ClusterModel['constraints']['orders'][number];
@@ -75,15 +81,37 @@ export class Relations {
     return place?.own.meta[name] ?? place?.top.meta[name] ?? this.#model.resourceDefaults?.[name];
   }
 
+  isFenceDevice(resource: string): boolean {
+    const own = this.#places.get(primitiveOf(resource))?.own;
+    return own?.kind === 'primitive' && own.agent.class === 'stonith';
+  }
+
   /** Returns what a start needs. A fence device needs only quorum, and any other resource may need unfencing. */
   requires(resource: string): string {
-    const own = this.#places.get(primitiveOf(resource))?.own;
-    const isDevice = own?.kind === 'primitive' && own.agent.class === 'stonith';
-    return this.#meta(resource, 'requires') ?? (isDevice ? 'quorum' : 'unfencing');
+    return this.#meta(resource, 'requires') ?? (this.isFenceDevice(resource) ? 'quorum' : 'unfencing');
+  }
+
+  /** Returns a numeric option of the resource's clone. */
+  cloneOption(resource: string, name: 'clone-min' | 'promoted-max'): number | null {
+    const text = this.cloneOf(resource) === null ? undefined : this.#meta(this.cloneOf(resource) ?? '', name);
+    return text === undefined ? null : Number(text);
+  }
+
+  get nodes(): readonly string[] {
+    return this.#model.nodes.map(({ name }) => name);
+  }
+
+  /** True if the partition has no quorum, and its policy is to stop the resources. */
+  get mustStopAll(): boolean {
+    return !this.#model.quorate && ['stop', 'demote'].includes(this.#model.options.noQuorumPolicy);
   }
 
   isSet(resource: string, name: string): boolean {
     return isTrue(this.#meta(resource, name));
+  }
+
+  isUnmanaged(resource: string): boolean {
+    return this.isSet(resource, 'maintenance') || !isTrue(this.#meta(resource, 'is-managed') ?? 'true');
   }
 
   isAnonymous(resource: string): boolean {
@@ -107,18 +135,57 @@ export class Relations {
 
   /** True if the node's history of the resource has any sign of the promoted role, however old. */
   mayBePromoted(resource: string, node: string): boolean {
+    return this.#historyOf(resource, node).some(
+      ({ operation, exitCode }) => ['promote', 'demote'].includes(operation) || PROMOTED_CODES.includes(exitCode),
+    );
+  }
+
+  /** True if the node's history has the operation without a result. */
+  isPending({ verb, resource, node }: Operation): boolean {
+    return this.#historyOf(resource, node).some(({ operation, status }) => operation === verb && status === 'pending');
+  }
+
+  #historyOf(resource: string, node: string): ResourceHistory['operations'] {
     return this.#model.history
       .filter((entry) => entry.node === node && this.nameOf(entry.resource) === this.nameOf(resource))
-      .flatMap(({ operations }) => operations)
-      .some(
-        ({ operation, exitCode }) => ['promote', 'demote'].includes(operation) || PROMOTED_CODES.includes(exitCode),
-      );
+      .flatMap(({ operations }) => operations);
   }
 
   /** True if an order of this kind relates the operations. Mandatory orders and groups also form chains. */
   isOrdered(kind: Order['kind'], first: Operation, then: Operation): boolean {
     const isChained = kind === 'mandatory';
     return this.#leadsTo(first, then, isChained, (event) => this.#links[kind].get(event) ?? []);
+  }
+
+  /**
+   * True if mandatory orders lead from the first operation to the second, directly or through `planned` ones. A chain also
+   * passes through the stop or demotion of a resource that lacks that role everywhere, but not through a contradiction.
+   */
+  isChained(first: Operation, then: Operation, planned: readonly Operation[]): boolean {
+    const linksFrom = (event: string) => this.#links.mandatory.get(event) ?? [];
+    const follows = (one: Operation, next: Operation): boolean =>
+      linksFrom(eventOf(one.verb, one.resource)).some(
+        ({ to, isLocal }) => to === eventOf(next.verb, next.resource) && (!isLocal || one.node === next.node),
+      );
+    const passed = [...planned, ...this.#endedOperations()];
+    const reached = new Set([first]);
+    for (const each of reached) {
+      if (follows(each, then)) return true;
+      for (const next of passed) if (follows(each, next) && !this.isOrdered('mandatory', next, next)) reached.add(next);
+    }
+    return false;
+  }
+
+  /** Returns, for each node, the stops of the primitives that are active nowhere, and the demotions of those promoted nowhere. */
+  #endedOperations(): readonly Operation[] {
+    this.#activity ??= resourceActivity(this.#model);
+    const active = this.#activity.filter(({ activeOn }) => activeOn.length > 0);
+    const holders = { stop: active, demote: active.filter(({ role }) => role === 'Promoted') };
+    return Object.entries(holders).flatMap(([verb, instances]) =>
+      [...this.#places.keys()]
+        .filter((id) => !instances.some(({ resource }) => primitiveOf(resource) === id))
+        .flatMap((resource) => this.nodes.map((node) => ({ verb, resource, node }))),
+    );
   }
 
   /** True if mandatory orders also lead back from the second operation to the first, directly or through a restart. */

@@ -7,7 +7,8 @@ import { type Difference, fault, question } from './difference.ts';
 import { primitiveOf, type Relations } from './relations.ts';
 import { followersOf, type Step, type StepGraph, stepName } from './step.ts';
 
-type Test = (first: Step, then: Step, relations: Relations) => boolean;
+/** `plan` has the steps of our first plan. */
+type Test = (first: Step, then: Step, relations: Relations, plan: readonly Step[]) => boolean;
 
 const RISING = ['start', 'promote', 'migrate_to', 'migrate_from'];
 export const FALLING = ['stop', 'demote'];
@@ -17,25 +18,54 @@ const isNotification = ({ verb }: Step): boolean => verb.endsWith('-notify');
 const as = (verb: string, step: Step): Step => ({ ...step, verb });
 
 /** The steps come from one plan, so equal numbers mean the same instance. On one node, anonymous instances are one. */
-const isSameInstance: Test = (first, then, relations) =>
+const isSameInstance = (first: Step, then: Step, relations: Relations): boolean =>
   (first.resource === then.resource && (first.resource.includes(':') || relations.cloneOf(first.resource) === null)) ||
   (first.node === then.node && relations.nameOf(first.resource) === relations.nameOf(then.resource));
 
-/** True if an order of the kind relates the steps. A live migration stands for a stop and a start. */
-function isOrdered(
-  kind: 'mandatory' | 'optional' | 'serialize',
-  first: Step,
-  then: Step,
-  relations: Relations,
-): boolean {
-  const begun = { migrate_to: ['start', 'stop'], migrate_from: ['start'] }[then.verb] ?? [then.verb];
-  const ended = first.verb === 'migrate_from' ? as('start', first) : first;
-  return begun.some((verb) => relations.isOrdered(kind, ended, as(verb, then)));
-}
+/** A live migration stands for a stop and a start. */
+const begunBy = (step: Step): readonly Step[] =>
+  ({ migrate_to: ['start', 'stop'], migrate_from: ['start'] })[step.verb]?.map((verb) => as(verb, step)) ?? [step];
 
+const endedBy = (step: Step): Step => (step.verb === 'migrate_from' ? as('start', step) : step);
+
+const isOrdered = (kind: 'optional' | 'serialize', first: Step, then: Step, relations: Relations): boolean =>
+  begunBy(then).some((begun) => relations.isOrdered(kind, endedBy(first), begun));
+
+/** True if groups and mandatory orders put `then` after `first` in our plan. */
+const isChained: Test = (first, then, relations, plan) =>
+  !isOfOtherInstance(first, then, relations) &&
+  begunBy(then).some(
+    (begun) =>
+      relations.isOrdered('mandatory', endedBy(first), begun) &&
+      relations.isChained(endedBy(first), begun, [...plan.flatMap(begunBy), ...impliedBy(plan, relations)]),
+  );
+
+/** The members of a cloned group depend only on those of their own instance. */
+const isOfOtherInstance = (first: Step, then: Step, relations: Relations): boolean =>
+  relations.cloneOf(first.resource) !== null &&
+  relations.cloneOf(first.resource) === relations.cloneOf(then.resource) &&
+  !relations.isAnonymous(first.resource) &&
+  first.resource.split(':')[1] !== then.resource.split(':')[1];
+
+/** Fencing stands for the demotion and the stop of everything on its target. */
+const impliedBy = (steps: readonly Step[], relations: Relations): readonly Step[] =>
+  steps
+    .filter(({ verb }) => verb === 'fence')
+    .flatMap((fencing) =>
+      relations.activeOn(fencing.node).flatMap((resource) => FALLING.map((verb) => ({ ...fencing, verb, resource }))),
+    );
+
+/** True if our plan stops or demotes the resource on the node, or fences that node. */
+const isTakenDown = ({ resource }: Step, node: string, relations: Relations, plan: readonly Step[]): boolean =>
+  [...plan, ...impliedBy(plan, relations)].some(
+    (step) => FALLING.includes(step.verb) && step.node === node && primitiveOf(step.resource) === primitiveOf(resource),
+  );
+
+/** A fence device cannot wait for a fencing that it may be needed for. */
 const awaitsFencing: Test = (first, then, relations) =>
   first.verb === 'fence' &&
   RISING.includes(then.verb) &&
+  !relations.isFenceDevice(then.resource) &&
   (!['nothing', 'quorum'].includes(relations.requires(then.resource)) ||
     relations.activeOn(first.node).some((resource) => primitiveOf(resource) === primitiveOf(then.resource)));
 
@@ -52,8 +82,8 @@ const awaitsOwnProbe: Test = (first, then, relations) =>
   relations.nameOf(first.resource) === relations.nameOf(then.resource) &&
   (RISING.includes(then.verb) || first.node === then.node || !relations.isAnonymous(then.resource));
 
-const awaitsProbeOfPrerequisite: Test = (first, then, relations) =>
-  first.verb === 'probe' && RISING.includes(then.verb) && isOrdered('mandatory', as('start', first), then, relations);
+const awaitsProbeOfPrerequisite: Test = (first, then, relations, plan) =>
+  first.verb === 'probe' && RISING.includes(then.verb) && isChained(as('start', first), then, relations, plan);
 
 const awaitsOldInstance: Test = (first, then, relations) =>
   FALLING.includes(first.verb) &&
@@ -61,11 +91,26 @@ const awaitsOldInstance: Test = (first, then, relations) =>
     ? primitiveOf(first.resource) === primitiveOf(then.resource)
     : then.verb === 'start' && isSameInstance(first, then, relations));
 
-/** Only a promoted copy needs a demotion, or prevents a promotion. An anonymous instance may stay beside a new one. */
-const isInTheWay: Test = (first, then, relations) =>
-  first.verb === 'demote' || then.verb === 'promote'
-    ? relations.mayBePromoted(first.resource, first.node)
-    : first.node === then.node || !relations.isAnonymous(first.resource);
+/**
+ * Only a promoted copy needs a demotion, or prevents a promotion. An anonymous instance may stay beside a new one, and a
+ * start that only awaits its result has no old instance on its node.
+ */
+const isInTheWay: Test = (first, then, relations, plan) => {
+  if (then.verb === 'promote' && isWithinPromotionLimit(then, relations, plan)) return false;
+  if (first.verb === 'demote' || then.verb === 'promote') return relations.mayBePromoted(first.resource, first.node);
+  return first.node === then.node ? !relations.isPending(then) : !relations.isAnonymous(first.resource);
+};
+
+/** True if an anonymous clone has room for our promotions beside all copies that may stay promoted. */
+function isWithinPromotionLimit(promotion: Step, relations: Relations, plan: readonly Step[]): boolean {
+  const { resource } = promotion;
+  const staying = relations.nodes.filter(
+    (node) => relations.mayBePromoted(resource, node) && !isTakenDown(promotion, node, relations, plan),
+  );
+  const added = plan.filter((step) => step.verb === 'promote' && primitiveOf(step.resource) === primitiveOf(resource));
+  const limit = relations.cloneOption(resource, 'promoted-max') ?? 1;
+  return relations.isAnonymous(resource) && staying.length + added.length <= limit;
+}
 
 const awaitsOwnStep: Test = (first, then, relations) => {
   if (!isSameInstance(first, then, relations)) return false;
@@ -75,25 +120,37 @@ const awaitsOwnStep: Test = (first, then, relations) => {
   return CHANGING.includes(first.verb) && CHANGING.includes(then.verb);
 };
 
-const awaitsNotification: Test = (first, then, relations) => {
+const awaitsNotification: Test = (first, then, relations, plan) => {
   const clone = relations.cloneOf(then.resource);
   if (first.verb === 'fence')
     return then.verb === 'post-notify' && relations.activeOn(first.node).some((id) => relations.cloneOf(id) === clone);
   if (clone === null || clone !== relations.cloneOf(first.resource))
-    return first.verb === 'post-notify' && isOrdered('mandatory', as(first.detail, first), then, relations);
+    return first.verb === 'post-notify' && isChained(as(first.detail, first), then, relations, plan);
   if (isNotification(first)) return isNotification(then) ? first.node === then.node : CHANGING.includes(then.verb);
   return isNotification(then) && CHANGING.includes(first.verb);
 };
 
-/** Fencing stands for the demotion and the stop of everything on its target. */
-const awaitsMandatoryOrder: Test = (first, then, relations) =>
+const awaitsMandatoryOrder: Test = (first, then, relations, plan) =>
   first.verb === 'fence'
-    ? relations
-        .activeOn(first.node)
-        .some((resource) =>
-          FALLING.some((verb) => isOrdered('mandatory', { ...first, verb, resource }, then, relations)),
-        )
-    : isOrdered('mandatory', first, then, relations);
+    ? impliedBy([first], relations).some(
+        (step) => isChained(step, then, relations, plan) && !relations.isContradicted(step, then),
+      )
+    : isChained(first, then, relations, plan) && !isBeyondMinimum(first, then, relations, plan);
+
+/** If `minimum` instances of a clone stay up, a dependent needs no further one on another node. */
+const isBeyondMinimum: Test = (first, then, relations, plan) => {
+  const minimum = relations.cloneOption(first.resource, 'clone-min');
+  if (!minimum || first.verb !== 'start' || first.node === then.node) return false;
+  const stays = (node: string): boolean =>
+    relations.activeOn(node).some((resource) => primitiveOf(resource) === primitiveOf(first.resource)) &&
+    !isTakenDown(
+      first,
+      node,
+      relations,
+      plan.filter(({ verb }) => verb !== 'demote'),
+    );
+  return relations.nodes.filter(stays).length >= minimum;
+};
 
 const awaitsStopBeforeShutdown: Test = (first, then) =>
   then.verb === 'shutdown' && first.node === then.node && FALLING.includes(first.verb);
@@ -146,6 +203,7 @@ export function compareWaits(theirs: StepGraph, ours: Planned, relations: Relati
   if (hasCycle(followers)) return [];
   const keys = theirs.steps.map((step) => (step ? keyOf(step, relations) : ''));
   const toBegin = keysToBegin(ours, relations);
+  const plan = ours.firstPlan.steps.filter((step) => step !== null);
   const endsMigration = (step: Step): boolean =>
     step.verb === 'stop' && ourWaits.has(keyOf(as('migrate_to', step), relations));
   return theirs.steps.flatMap((first, index) =>
@@ -153,10 +211,10 @@ export function compareWaits(theirs: StepGraph, ours: Planned, relations: Relati
       const [then, firstKey = '', thenKey = ''] = [theirs.steps[later], keys[index], keys[later]];
       if (!first || !then || !toBegin.has(thenKey) || firstKey === thenKey) return [];
       if (ourWaits.get(firstKey)?.has(thenKey)) return [];
-      const need = NEEDS.find(({ applies }) => applies(first, then, relations));
+      const need = NEEDS.find(({ applies }) => applies(first, then, relations, plan));
       const details = `${firstKey} before ${thenKey}`;
       if (!ourWaits.has(firstKey))
-        return need?.needsFirst?.(first, then, relations) ? [fault(`omits ${need.name}`, details)] : [];
+        return need?.needsFirst?.(first, then, relations, plan) ? [fault(`omits ${need.name}`, details)] : [];
       if (!need) return [question(`drops another wait (${otherWait(first, then, relations)})`, details)];
       // Both resources have left their nodes by then.
       if (endsMigration(first) && endsMigration(then))
