@@ -129,8 +129,8 @@ function neededBy(facts: Facts, dependency: Dependency, { node }: ReachedCopy, r
 }
 
 /**
- * An unmanaged dependent keeps its prerequisites up on its node, unless they are multiple-active. Outside its group, a failure
- * or the loss of quorum also ends that.
+ * An unmanaged dependent keeps its prerequisites up on its node. Outside its group, that ends if they fail, are multiple-active
+ * or lose quorum.
  */
 function neededByUnmanaged(facts: Facts, dependency: Dependency): readonly Stuck[] {
   const isHeld = dependency.constraint === null;
@@ -144,7 +144,7 @@ function neededByUnmanaged(facts: Facts, dependency: Dependency): readonly Stuck
         .filter(counts)
         .flatMap(({ copy }) => neededBy(facts, { ...dependency, isLocal: true }, copy, reason));
     })
-    .filter((each) => each.state.control === 'managed' && each.state.copies.length === 1 && counts(each))
+    .filter((each) => each.state.control === 'managed' && (isHeld || each.state.copies.length === 1) && counts(each))
     .map((each) => (isHeld ? { ...each, isHeld } : each));
 }
 

@@ -330,6 +330,13 @@ describe.each([
     expect(changesOfDisk(withDisk(dummy('disk'), failed))).toEqual(['Stop blocked']);
   });
 
+  it('keeps only the copy of a multiple-active member that is beside it', () => {
+    const model = withDisk(dummy('disk'), runningOn('n1', 'disk'));
+    const history = model.history.map((each) => (each.resource === 'disk' ? runningOn(each.node, 'disk') : each));
+    const stops = schedule({ ...model, history }).graph.actions.filter(({ kind }) => kind === 'stop');
+    expect(stops.map(({ id }) => id)).not.toContain('disk_stop_0@n1');
+  });
+
   it.each([
     ['fencing', 'Stop blocked'],
     ['quorum', 'Stop'],
