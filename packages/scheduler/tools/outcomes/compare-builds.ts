@@ -40,9 +40,7 @@ function stepsDespiteBlock(theirs: Planned, ours: Planned, relations: Relations)
   const allowed = new Set(stepsOf(theirs).map((step) => keyOf(step, relations)));
   const isOf = (step: Step, { resource, currentNodes, nextNode }: PlannedInstance): boolean =>
     relations.nameOf(resource) === relations.nameOf(step.resource) &&
-    (FALLING.includes(step.verb)
-      ? currentNodes.includes(step.node)
-      : !relations.isAnonymous(resource) || [...currentNodes, nextNode].includes(step.node));
+    (!relations.isAnonymous(resource) || [...currentNodes, nextNode].includes(step.node));
   const toBegin = keysToBegin(ours, relations);
   return stepsOf(ours)
     .filter((step) => CHANGING.includes(step.verb) && blocked.some((instance) => isOf(step, instance)))
@@ -51,10 +49,12 @@ function stepsDespiteBlock(theirs: Planned, ours: Planned, relations: Relations)
       if (allowed.has(key) || !toBegin.has(key)) return [];
       if (FALLING.includes(step.verb) && relations.mustStopAll)
         return [question(`begins a blocked ${step.verb} without quorum`, key)];
+      if (step.verb === 'stop' && relations.isTargetOfFailedMigration(step))
+        return [question('begins a blocked stop after a failed migration', key)];
       const instances = blocked.filter((instance) => isOf(step, instance));
       if (instances.every((instance) => followsFencing(step, instance, ours)))
         return [question(`begins a blocked ${step.verb} after fencing`, key)];
-      if (instances.every((instance) => isApartFromUnmanaged(instance, relations)))
+      if (instances.every((instance) => isApartFromUnmanaged(step, instance, relations)))
         return [question(`begins a blocked ${step.verb} apart from an unmanaged member`, key)];
       return followsAbsentStart(step, ours, relations)
         ? [question(`begins a ${step.verb} that is ordered after an absent start`, key)]
@@ -74,12 +74,17 @@ function followsFencing(step: Step, { currentNodes }: PlannedInstance, { firstPl
 }
 
 /** An unmanaged member of a group can be using only the members on its own node. */
-function isApartFromUnmanaged({ resource, top, currentNodes }: PlannedInstance, relations: Relations): boolean {
+function isApartFromUnmanaged(
+  step: Step,
+  { resource, top, currentNodes }: PlannedInstance,
+  relations: Relations,
+): boolean {
   const unmanaged = relations
     .primitivesIn(top)
     .filter((id) => id !== primitiveOf(resource) && relations.isUnmanaged(id));
   const hasOne = (node: string): boolean => relations.activeOn(node).some((id) => unmanaged.includes(primitiveOf(id)));
-  return currentNodes.length > 0 && relations.nodes.some(hasOne) && !currentNodes.some(hasOne);
+  const left = FALLING.includes(step.verb) ? [step.node] : currentNodes;
+  return left.length > 0 && relations.nodes.some(hasOne) && !left.some(hasOne);
 }
 
 /** An order with a stop or a demotion only defines a sequence, so it needs no start that the plan does not have. */

@@ -145,6 +145,15 @@ export class Relations {
     return this.#historyOf(resource, node).some(({ operation, status }) => operation === verb && status === 'pending');
   }
 
+  isTargetOfFailedMigration({ resource, node }: Operation): boolean {
+    return this.nodes
+      .flatMap((source) => this.#historyOf(resource, source))
+      .some(
+        ({ operation, migrateTarget, status, exitCode }) =>
+          operation === 'migrate_to' && migrateTarget === node && status !== 'pending' && exitCode !== 0,
+      );
+  }
+
   #historyOf(resource: string, node: string): ResourceHistory['operations'] {
     return this.#model.history
       .filter((entry) => entry.node === node && this.nameOf(entry.resource) === this.nameOf(resource))
