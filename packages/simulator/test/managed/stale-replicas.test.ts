@@ -16,6 +16,7 @@ const database = (extra = '', nodeCount = 2): string =>
   data: { promotable: { interleave: true }, primitive: { agent: ocf:heartbeat:redis } }
   web: { ${DUMMY} }
 constraints: [{ colocate: data, with: cache }, { order: [cache, data] }, { colocate: web, with: promoted data },
+  { order: [promote data, web] },
   { locate: promoted data, prefer: node-1, score: 200 }, { locate: promoted data, prefer: node-2, score: 100 }]
 ${extra}`,
   );
@@ -29,8 +30,11 @@ function withStaleReplica({ failed = 'data', text = database(), nodeCount = 2 } 
   const scene = Scene.started({
     document: text,
     nodeCount,
-    agent: ({ kind, resource }, node) =>
-      fault.pattern?.test(`${kind} ${resource} ${node}`) ? { exitCode: 1, takesEffect: false } : null,
+    agent({ kind, resource }, node) {
+      if (fault.pattern?.test(`${kind} ${resource} ${node}`)) return { exitCode: 1, takesEffect: false };
+      // A primary that has to end waits for this stop, so a test can send a command meanwhile.
+      return kind === 'stop' && resource === 'web' ? { durationMs: 500 } : null;
+    },
   });
   scene.cluster.looksPerStatus = 40;
   fault.pattern = null;
@@ -138,6 +142,45 @@ describe('the ban of a stale replica', () => {
     scene.lose('node-1');
     scene.runUntil(() => primary() === 'node-2');
   });
+});
+
+const changed = (from: string, to: string): ClusterCommand => ({
+  type: 'configure',
+  origin: 'test',
+  document: database().replace(from, to),
+});
+const avoiding = (subject: string) =>
+  changed('constraints: [', `$&{ locate: ${subject}, avoid: node-1, score: must }, `);
+
+describe.each<readonly [string, ClusterCommand]>([
+  ['a ban', avoiding('data')],
+  ['a ban of its role', changed('prefer: node-1, score: 200', 'avoid: node-1, score: must')],
+  ['a ban of a resource that it needs', avoiding('cache')],
+  ['a stop', changed('data: {', '$& target-role: Stopped,')],
+])('a primary that has to end because of %s', (_, command) => {
+  it('does not spare a cleanup its confirmation', () => {
+    const { scene } = withStaleReplica();
+    scene.ask('node-2', command);
+    expect(scene.core('node-2').state.instances).toContainEqual(expect.objectContaining({ state: 'promoted' }));
+    expect(scene.ask('node-2', cleanup(null)).refusal?.code).toBe(STALE);
+  });
+
+  it('does not let the end of maintenance mode lift the ban', () => {
+    const { scene, run, primary } = withStaleReplica();
+    run(maintenance(true));
+    run(command);
+    run(maintenance(false));
+    expect(primary()).toBeNull();
+    expect(scene.core('node-1').status().failures).toMatchObject([{ resource: 'data', node: 'node-2' }]);
+  });
+});
+
+it('a cleanup needs no confirmation if the primary only waits for a resource that is banned from its node', () => {
+  const text = database().replace(
+    'constraints: [',
+    `  log: { ${DUMMY} }\n$&{ order: [log, data] }, { locate: log, avoid: node-1, score: must }, `,
+  );
+  withStaleReplica({ text }).run(cleanup('data'));
 });
 
 describe('the next step for a last primary that is online', () => {

@@ -30,7 +30,7 @@ import {
 } from '../state/cluster-state.ts';
 import { cleanUpInstances, hasFailedStop } from '../state/failures.ts';
 import { findInstance, type Instance, instancesOf, sendEvent } from '../state/instance.ts';
-import { effectiveOverrides, maintenanceOf } from '../state/overrides.ts';
+import { effectiveOverrides, isKeptStopped, maintenanceOf } from '../state/overrides.ts';
 import { onFailOf } from './operation-settings.ts';
 import { isBanned } from './waivers.ts';
 
@@ -51,14 +51,55 @@ const replicasWithoutRetry = memoized((configuration: ClusterConfiguration) =>
 );
 
 /** Whether the instance is monitored as promoted, on a node that it does not have to leave. */
-function isSteadyPrimary({ state, configuration }: ConfiguredState, placed: PlacedPrimitive, instance: Instance) {
+function isSteadyPrimary(view: ConfiguredState, placed: PlacedPrimitive, instance: Instance) {
+  const { state, configuration } = view;
   const { node, wasPromoted, isRechecked } = instance;
   return (
     (instance.state === 'promoted' || (wasPromoted && isRechecked)) &&
     findNode(state, node)?.condition === 'online' &&
     !isInStandby(state, node) &&
-    !maintenanceOf(effectiveOverrides(state, configuration), placed, node)
+    !maintenanceOf(effectiveOverrides(state, configuration), placed, node) &&
+    !isOrderedOff(view, placed, node)
   );
+}
+
+/** The constraints that ban a resource, or its promoted role, from one node by name. */
+const namedBans = memoized(({ constraints }: ClusterConfiguration) =>
+  Map.groupBy(
+    constraints.flatMap((each) =>
+      each.kind === 'location' && each.score <= -SCORE_INFINITY && each.role !== 'Unpromoted' ? each : [],
+    ),
+    ({ resource }): string => resource,
+  ),
+);
+
+/** Whether an operator has stopped the primitive or one that it needs, or has banned either from the node. */
+function isOrderedOff({ state, configuration }: ConfiguredState, own: PlacedPrimitive, node: string): boolean {
+  const isBannedThere = (placed: PlacedPrimitive): boolean =>
+    [placed.primitive.id, placed.group, placed.clone?.id]
+      .flatMap((id) => (id && namedBans(configuration).get(id)) || [])
+      .some(({ nodes, role }) => nodes === node && (role === null || placed.primitive === own.primitive));
+  return (
+    prerequisitesOf(configuration, own, 'anywhere').some((each) => isKeptStopped(state, each)) ||
+    prerequisitesOf(configuration, own, 'on-its-node').some(isBannedThere)
+  );
+}
+
+const needsOf = memoized((configuration: ClusterConfiguration) =>
+  Map.groupBy([...serviceLayout(configuration).neededBy.values()].flat(), ({ dependent }) => dependent),
+);
+
+/** Returns the primitive, and those that it cannot run without. */
+function prerequisitesOf(
+  configuration: ClusterConfiguration,
+  { primitive }: PlacedPrimitive,
+  where: 'anywhere' | 'on-its-node',
+): readonly PlacedPrimitive[] {
+  const found = new Set<string>([primitive.id]);
+  for (const each of found)
+    for (const { needed, by } of needsOf(configuration).get(each) ?? [])
+      if (where === 'anywhere' || by !== 'order') found.add(needed);
+  return [...found].flatMap((each) => primitiveOf(configuration, each) ?? []);
 }
 
 /** Returns the primitive, and those that cannot run without it. */
