@@ -1,7 +1,7 @@
 /** The order in which the placeables get their nodes: by priority, and each after the placeables that it refers to. */
 
 import { INFINITY } from '../model/score.ts';
-import { isMandatory, isNeed, Links } from './links.ts';
+import { isJoining, isMandatory, isNeed, Links } from './links.ts';
 import type { Link, Placeable, Unit } from './placeable.ts';
 import { closure, prerequisitesFirst } from './walks.ts';
 
@@ -27,11 +27,20 @@ const ownPriority = ({ parts }: Placeable): number =>
 
 const canStay = ({ units }: Placeable): boolean => units.some(({ currentNode }) => currentNode !== null);
 
+/** If a node is overloaded, the resources that are decided last have to leave it. */
+function stickinessOf({ units: [unit] }: Placeable): number {
+  const rating = unit?.currentNode ? unit.ratings[unit.currentNode.index]?.[0] : undefined;
+  return rating?.preferences.find(({ kind }) => kind === 'stickiness')?.score ?? 0;
+}
+
 /** `placeables` are in configuration order, which decides last. */
 export function decisionOrderOf(placeables: readonly Placeable[], written: readonly Link[]): DecisionOrder {
   const links = new Links(written);
   const byUrgency = placeables.toSorted(
-    (left, right) => ownPriority(right) - ownPriority(left) || Number(canStay(right)) - Number(canStay(left)),
+    (left, right) =>
+      ownPriority(right) - ownPriority(left) ||
+      Number(canStay(right)) - Number(canStay(left)) ||
+      stickinessOf(right) - stickinessOf(left),
   );
   const services = servicesOf(byUrgency, links);
   const serviceOf = (placeable: Placeable): ReadonlySet<Placeable> => services.get(placeable) ?? new Set([placeable]);
@@ -91,14 +100,17 @@ function inheritedPriorities(sorted: readonly Placeable[], links: Links): Readon
 
 /**
  * Handles a link whose primary is decided later, which happens only in a cycle. Of two resources that must be apart, the first
- * then acts as the primary. A mere score is dropped, or one resource could chase another forever.
+ * then acts as the primary. Two that must share a node need each other, so the later one has to follow the first. A mere score is
+ * dropped, or one resource could chase another forever.
  */
-function pointingBack(link: Link, ranks: DecisionOrder['ranks']): Link | [] {
+function pointingBack(link: Link, ranks: DecisionOrder['ranks']): Link | readonly Link[] {
   const { dependent, primary, isUnpromoted } = link;
   const isAhead = (ranks.get(primary)?.position ?? 0) > (ranks.get(dependent)?.position ?? 0);
   if (!isAhead) return link;
   if (!isMandatory(link)) return [];
-  return isNeed(link) || isUnpromoted ? link : { ...link, dependent: primary, primary: dependent, member: 0 };
+  const reversed = { ...link, dependent: primary, primary: dependent, member: 0 };
+  if (isJoining(link)) return [link, reversed];
+  return isNeed(link) || isUnpromoted ? link : reversed;
 }
 
 /**

@@ -540,8 +540,26 @@ check('promotion', [
 
 const LIMITED = { options: { placementStrategy: 'utilization' }, nodes: cpus(2, 2) } as const;
 
+check('a cycle of mandatory colocations', [
+  [
+    'starts on one node, although the load favors another one for its second resource',
+    { resources: ['a', 'b', 'c'], constraints: [colocate('a', 'b'), colocate('b', 'c'), colocate('c', 'a')] },
+    'a b c |',
+  ],
+]);
+
 check('capacity', [
   ['the default strategy ignores it', { nodes: cpus(1), resources: [using('a', 2)] }, 'a'],
+  [
+    'the resource with the lower stickiness leaves an overloaded node',
+    {
+      ...LIMITED,
+      nodes: cpus(2, 2),
+      resources: [using('a', 2), using('b', 2, { 'resource-stickiness': 'INFINITY' })],
+      now: 'a b |',
+    },
+    'b | a',
+  ],
   [
     'a higher priority displaces a lower one',
     { ...LIMITED, nodes: cpus(2), resources: [using('a', 2), using('b', 2, { priority: '1' })], now: 'a' },
