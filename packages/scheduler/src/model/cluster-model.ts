@@ -102,8 +102,12 @@ export interface ClusterModel {
   readonly retired?: readonly string[];
   /** Pacemaker manages the resources, so all of them are unmanaged, whatever their own settings say. */
   readonly isObserved?: boolean;
-  /** The primitives whose service is tried again at `atMs`, despite its failures. Used only for explanations. */
-  readonly retries?: readonly { readonly resource: string; readonly atMs: number }[];
+  /** The primitives whose service is tried again at `atMs`, except on the nodes `untriedOn`. Used only for explanations. */
+  readonly retries?: readonly {
+    readonly resource: string;
+    readonly atMs: number;
+    readonly untriedOn: readonly string[];
+  }[];
   /** The primitives that are never tried again despite their failures. Used only for explanations. */
   readonly withoutRetry?: readonly string[];
   readonly history: readonly ResourceHistory[];

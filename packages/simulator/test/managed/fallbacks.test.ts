@@ -107,6 +107,7 @@ describe('a service that has crashed on one node, and starts on no other', () =>
     expect(scene.core('node-1').status().verdict.problems[0]?.nextStep?.text).toContain(
       'It does not retry on node-1. To move the service and try there, run `nyxctl cleanup web --node node-1`.',
     );
+    expect(JSON.stringify(scene.core('node-1').status())).not.toMatch(/on node-1[^;."]*; the next attempt/);
     scene.ask('node-1', { type: 'cleanup', resource: 'web', node: 'node-1' });
     scene.settle();
     scene.expectService('node-1');

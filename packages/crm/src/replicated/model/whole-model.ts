@@ -52,7 +52,7 @@ import { fencingOperations } from '../state/fencing-operation.ts';
 import { findInstance, type OperationInFlight } from '../state/instance.ts';
 import { type KnownNode, knownNodes, mayRunOn, operationsOnOnlineNodes } from '../state/instance-queries.ts';
 import { effectiveOverrides, hasClusterMaintenance } from '../state/overrides.ts';
-import { nextAttemptMs } from '../state/retries.ts';
+import { nextAttemptMs, retriesOf } from '../state/retries.ts';
 import { restartedScores } from '../state/volume-standing.ts';
 import { usesWitness } from '../state/witness-terms.ts';
 import { cloneAttributes } from './clone-model.ts';
@@ -137,7 +137,9 @@ const withoutRetry = memoized((configuration: ClusterConfiguration): readonly st
 const retryModels = (state: ClusterState, now: Moment): NonNullable<ClusterModel['retries']> =>
   [...new Set(state.retries.flatMap(({ resources }) => resources))].flatMap((resource) => {
     const atMs = nextAttemptMs(state, resource);
-    return atMs === null ? [] : { resource, atMs: toEpochMs(now, atMs) };
+    const untried = retriesOf(state, resource).flatMap((retry) => retry.untried);
+    const untriedOn = untried.flatMap((place) => (place.resource === resource ? place.node : []));
+    return atMs === null ? [] : { resource, atMs: toEpochMs(now, atMs), untriedOn };
   });
 
 /** With self-fencing or a witness, the scheduler sees the nodes' watchdogs as one device that can fence every node. */

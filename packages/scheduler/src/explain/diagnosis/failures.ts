@@ -79,10 +79,10 @@ function banCause({ model }: PlanIndex, failure: NodeFailure): Cause {
   return { ...cause, remedy: { ...cause.remedy, instructions } };
 }
 
-/** Appends the time until the next attempt to `text`, or returns `null` if the resource is not retried. */
-function withNextAttempt({ model }: PlanIndex, resource: string, text: string): string | null {
+/** Appends the time until the next attempt to `text`, or returns `null` if the resource is not retried on the node. */
+function withNextAttempt({ model }: PlanIndex, { resource, node }: NodeFailure, text: string): string | null {
   const [retry] = entriesOf(model.retries ?? [], resource);
-  if (!retry) return null;
+  if (!retry || retry.untriedOn.includes(node)) return null;
   return t`${text}; the next attempt is in ${Math.max(0, Math.ceil((retry.atMs - model.nowMs) / 1000))} s`;
 }
 
@@ -107,7 +107,7 @@ export function tooManyFailures(lookup: PlanIndex, failure: NodeFailure): Cause 
   return {
     ...banCause(lookup, failure),
     say: () =>
-      withNextAttempt(lookup, resource, failed) ??
+      withNextAttempt(lookup, failure, failed) ??
       (timeoutMs > 0 && last > 0
         ? t`${failed}, so it is banned from that node until ${momentWords(last + timeoutMs)} (failure-timeout)`
         : counts.some(({ isExpirySuspended }) => isExpirySuspended)
@@ -158,7 +158,7 @@ function banOfNode(lookup: PlanIndex, failure: NodeFailure): readonly Cause[] {
   const how = t`${operationWords(isProbe(last) ? 'probe' : last.operation)}: ${quoted(last)}`;
   const say = (nodes: readonly string[]): string => {
     const text = t`${resource} cannot run on ${listed(nodes)}: ${lack()} (${how})`;
-    return withNextAttempt(lookup, resource, text) ?? withRetrySetting(lookup, resource, text);
+    return withNextAttempt(lookup, failure, text) ?? withRetrySetting(lookup, resource, text);
   };
   return [{ ...banCause(lookup, failure), key: say([]), nodes: [node], say }];
 }
