@@ -38,8 +38,8 @@ export interface Fit extends OnNode {
 /** The unit's own position must be `null`, so that it does not compete with itself. */
 export function fitOn(context: Context, placeable: Placeable, unit: Unit, node: PlacementNode): Fit {
   const obstacles = brokenLinks(context, placeable, unit, node);
-  const attractions = attractionsOn(context, placeable, node);
   const isFixed = unit.members[0]?.isFixed === true;
+  const attractions = attractionsOn(context, placeable, node, isFixed);
   const siblings = siblingsOn(context, placeable, unit, node);
   if (!isFixed && siblings >= placeable.perNode) obstacles.push({ kind: 'clone-limit', source: placeable.id });
   const ratings = placeable.promotes
@@ -66,10 +66,16 @@ export function brokenLinks(context: Context, placeable: Placeable, { members }:
   return bans;
 }
 
-function attractionsOn(context: Context, placeable: Placeable, node: PlacementNode): readonly Preference[] {
+/** A separation cannot ban a fixed unit, so it counts as a score, which sends the primary elsewhere if it can go. */
+function attractionsOn(
+  context: Context,
+  placeable: Placeable,
+  node: PlacementNode,
+  isFixed: boolean,
+): readonly Preference[] {
   const attractions: Preference[] = [];
   for (const link of context.links.toPrimaries(placeable)) {
-    if (isMandatory(link) || !isBeside(context, link, node)) continue;
+    if ((isFixed ? isNeed(link) : isMandatory(link)) || !isBeside(context, link, node)) continue;
     attractions.push({
       kind: 'colocation',
       resource: placeable.id,

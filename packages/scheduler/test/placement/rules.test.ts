@@ -282,6 +282,25 @@ check('resources that the cluster does not control', [
     'db |',
   ],
   [
+    'a primary avoids an unmanaged dependent that must be separate from it',
+    {
+      resources: ['db', primitive('web', { 'is-managed': 'false' })],
+      now: 'web |',
+      constraints: [separate('web', 'db'), locate('db', 'n1', 100)],
+    },
+    'web | db',
+  ],
+  [
+    'but runs beside it if no other node is left',
+    {
+      nodes: 1,
+      resources: ['db', primitive('web', { 'is-managed': 'false' })],
+      now: 'web',
+      constraints: [separate('web', 'db')],
+    },
+    'db web',
+  ],
+  [
     'a blocked resource still repels',
     { resources: [blocking('db'), 'web'], now: 'db! web |', constraints: [separate('web', 'db')] },
     'db | web',
