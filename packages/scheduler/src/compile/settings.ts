@@ -77,7 +77,7 @@ export function slotSettings(
   };
 }
 
-const NO_UTILIZATION: Slot['utilization'] = new Map();
+export const NO_UTILIZATION: Slot['utilization'] = new Map();
 
 const MULTIPLE_ACTIVE = new Map<string | undefined, Slot['multipleActive']>([
   ['stop_unexpected', 'stop-unexpected'],

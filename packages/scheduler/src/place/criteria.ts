@@ -5,10 +5,10 @@
 
 import type { PlacementStrategy } from '../model/options.ts';
 import { INFINITY } from '../model/score.ts';
-import type { Criterion, LostBy, Preference } from '../plan/comparison.ts';
+import { type Criterion, isMove, type LostBy, type Preference } from '../plan/comparison.ts';
 import type { Affected } from './affected.ts';
 import type { Context } from './fit.ts';
-import { bansIn, type Forecast, isMove, type Outcome, runningIn, stayingIn } from './forecast.ts';
+import { bansIn, type Forecast, type Outcome, runningIn, stayingIn } from './forecast.ts';
 import { type Placeable, type PlacementNode, sumOf, type Unit } from './placeable.ts';
 
 export interface Comparison {

@@ -1,6 +1,6 @@
 /** What would become of the affected placeables if a unit got a certain node, in the terms that the criteria compare. */
 
-import type { Ban, Preference } from '../plan/comparison.ts';
+import { type Ban, isMove, type Preference } from '../plan/comparison.ts';
 import type { Affected } from './affected.ts';
 import type { Fit } from './fit.ts';
 import type { Placeable, PlacementNode } from './placeable.ts';
@@ -21,8 +21,6 @@ export interface Outcome {
   /** The scores that only break ties. */
   readonly minor: readonly Preference[];
 }
-
-export const isMove = ({ reason }: Preference): boolean => reason?.code === 'move';
 
 /**
  * Sorts the scores of the fits by their weight.

@@ -1,6 +1,7 @@
 /** Makes a placeable of each top-level resource, from its slots and from where they are. */
 
 import { assert } from '@nyx/foundation';
+import { NO_UTILIZATION } from '../compile/settings.ts';
 import type { Slot } from '../compile/slot.ts';
 import type { Observation, ObservedSlot } from '../observe/observation.ts';
 import type { Placeable, PlacementNode, Unit } from './placeable.ts';
@@ -15,8 +16,6 @@ export interface ResourcePlaceable extends Placeable {
 }
 
 type Observed = Pick<SlotMember, 'slot' | 'observed'>;
-
-const NO_UTILIZATION: ReadonlyMap<string, number> = new Map();
 
 /** Returns the placeables in configuration order. A removed slot belongs to none. */
 export function resourcePlaceables(

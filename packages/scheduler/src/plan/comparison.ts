@@ -82,6 +82,9 @@ export interface Preference {
   readonly score: number;
 }
 
+/** True if the preference comes from `nyxctl move`. */
+export const isMove = ({ reason }: Preference): boolean => reason?.code === 'move';
+
 /** The steps of the comparison, in their order. `place/criteria.ts` defines them. */
 export type Criterion =
   | 'dependents'

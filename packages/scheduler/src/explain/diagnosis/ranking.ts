@@ -3,7 +3,7 @@
 import { assertNever, listed, t } from '@nyx/foundation';
 import { stripInstance } from '../../model/names.ts';
 import { formatScore, INFINITY } from '../../model/score.ts';
-import type { Candidate, LostBy, Preference } from '../../plan/comparison.ts';
+import { type Candidate, isMove, type LostBy, type Preference } from '../../plan/comparison.ts';
 import type { ResourceAssignment } from '../../plan/schedule.ts';
 import { preferenceWords } from '../words.ts';
 import { type Cause, mergeCauses, plainCause, remedy } from './cause.ts';
@@ -82,8 +82,6 @@ function rankingCauses(lookup: PlanIndex, pair: NodePair, { criterion, resource 
       return role === null ? byScore(lookup, pair, isLeaving) : [byPromotionScore(lookup, pair)];
   }
 }
-
-const isMove = ({ reason }: Preference): boolean => reason?.code === 'move';
 
 /** The preferences for the winner and against the loser, and how they compare with the stickiness. */
 function byScore(lookup: PlanIndex, { member, winner, loser }: NodePair, isLeaving: boolean): readonly Cause[] {
