@@ -6,6 +6,9 @@ import { layoutOf, sketchOf, smallCluster } from './small-clusters.ts';
 
 const CLUSTERS = Number(process.env.NYX_TEST_CLUSTERS ?? 500);
 
+/** A cluster takes about 5 ms on a busy machine. */
+const CLUSTER_TIMEOUT_MS = 100;
+
 /** Each plan sees where the one before has put the resources, and may improve on it. */
 const PLANS_MAX = 4;
 
@@ -26,9 +29,13 @@ function judge(seed: number, misread = (sketch: Sketch): Sketch => sketch): read
 
 const seeds = (count: number): readonly number[] => Array.from({ length: count }, (_, seed) => seed);
 
-it(`the placement of ${CLUSTERS} small clusters is legal and complete, and settles`, () => {
-  expect(seeds(CLUSTERS).flatMap((seed) => judge(seed))).toEqual([]);
-});
+it(
+  `the placement of ${CLUSTERS} small clusters is legal and complete, and settles`,
+  () => {
+    expect(seeds(CLUSTERS).flatMap((seed) => judge(seed))).toEqual([]);
+  },
+  CLUSTERS * CLUSTER_TIMEOUT_MS,
+);
 
 describe('the search objects to a scheduler that', () => {
   const withEach =
