@@ -240,6 +240,7 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     await type('nyxctl cleanup res_nginx');
     expect((await api().status()).failures).toEqual([]);
     await type('nyxctl cleanup RESOURCE', { RESOURCE: 'web' });
+    await type('nyxctl cleanup --node NODE', { NODE: PRIMARY });
     await type('nyxctl cleanup [RESOURCE]', { '[RESOURCE]': 'data' });
     await goesOn('nyxctl events --follow', 'on trial', `${pages.take('nyxctl cleanup')} --reason 'on trial'`);
     await says('nyxctl events --since 1min', 'on trial', { '1min': '1h' });
