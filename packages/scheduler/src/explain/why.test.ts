@@ -37,6 +37,17 @@ describe('why', () => {
     expect(answer.suggestion).toMatchObject({ command: 'cleanup res_nginx', assumption: 'cleanup res_nginx' });
   });
 
+  it('names the unmanaged member that keeps an earlier one from stopping', () => {
+    const members = [dummy('res_ip', { 'target-role': 'Stopped' }), dummy('res_nginx', { 'is-managed': 'false' })];
+    const model = twoNodes({
+      resources: [{ kind: 'group', id: 'site', meta: {}, members }],
+      history: serviceOn('nyx-primary').filter(({ resource }) => members.some(({ id }) => id === resource)),
+    });
+    expect(reasons(why(model, 'res_ip')).join('; ')).toMatch(
+      /res_ip waits for the stop of res_nginx.*is-managed of res_nginx/,
+    );
+  });
+
   it('names a failure of one member as the reason for the move of the whole group', () => {
     const answer = why(twoNodes(failing(3)), 'nyx-service');
     expect(answer.sentence).toBe('nyx-service will move from nyx-primary to nyx-secondary');

@@ -15,6 +15,7 @@ import { candidateOn, informativeCauses, whyBanned, whyNotChosen, whyNotPromoted
 import type { PlanIndex } from './plan-index.ts';
 import { preferenceCauses } from './ranking.ts';
 import { plannedNodes } from './root-causes.ts';
+import { whyUnmanaged } from './unmanaged.ts';
 
 /** Returns the causes of all planned changes to the resource. Empty if there are none, or only an ordinary start. */
 export function whyChanged(lookup: PlanIndex, resource: string): readonly Cause[] {
@@ -161,6 +162,8 @@ function becauseOfOrder(
   { code: how, resource: named, task }: Extract<PlanReason, { code: 'required' | 'unrunnable' }>,
 ): readonly Cause[] {
   if (how === 'unrunnable' && task === 'monitor') return [notProbed(lookup, named)];
+  if (how === 'unrunnable' && (task === 'stop' || task === 'demote') && !lookup.refersTo(named, member.resource))
+    return [notTakenDown(lookup, member, named, task)];
   // The resource's own stop tells the operator nothing, and the previous member of its group may only pass a restart on.
   const group = lookup.lineage(member.resource).find(({ kind }) => kind === 'group');
   const isPassedOn = how === 'required' && group !== undefined && lookup.lineage(named).includes(group);
@@ -171,6 +174,19 @@ function becauseOfOrder(
   const what =
     how === 'required' ? describeOutcome(lookup, stripInstance(other)) : t`${stripInstance(other)} cannot start`;
   return [...nonInterleavedCauses(lookup, other, member), plainCause(t`${order}, and ${what}`, { behind })];
+}
+
+/** Returns the cause that the resource waits for a stop or demotion of `other` that cannot run. */
+function notTakenDown(lookup: PlanIndex, member: ResourceAssignment, other: string, task: 'stop' | 'demote'): Cause {
+  const [name, awaited] = [stripInstance(member.resource), stripInstance(other)];
+  const idle = lookup.members(other).filter(({ managed }) => !managed);
+  const behind = idle.length > 0 ? idle.flatMap((each) => whyUnmanaged(lookup, each)) : whyChanged(lookup, other);
+  return plainCause(
+    task === 'stop'
+      ? t`${name} waits for the stop of ${awaited}, which is not possible now`
+      : t`${name} waits for the demotion of ${awaited}, which is not possible now`,
+    { behind },
+  );
 }
 
 /**
