@@ -110,6 +110,8 @@ export interface ClusterModel {
   }[];
   /** The primitives that are never tried again despite their failures. Used only for explanations. */
   readonly withoutRetry?: readonly string[];
+  /** The primitives whose failures on a node keep a stale replica from being promoted. Used only for explanations. */
+  readonly staleReplicas?: readonly { readonly resource: string; readonly node: string }[];
   readonly history: readonly ResourceHistory[];
   /**
    * Resources that may be active on a node because they were started there, although that node has no history for them.

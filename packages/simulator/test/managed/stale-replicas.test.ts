@@ -2,6 +2,7 @@
 
 import type { ClusterCommand } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
+import { queryHandlers } from '../../../crm/src/query-worker/query-handlers.ts';
 import { document } from './documents.ts';
 import { Scene } from './scene.ts';
 
@@ -62,6 +63,9 @@ describe.each(['data', 'cache'])('after a failed start of %s and the loss of the
     scene.lose('node-1');
     expect(steps()[0]?.text).toMatch(/First start node-1.*will be lost/);
     expect(steps().map(({ action }) => action?.type)).not.toContain('cleanup');
+    const model = scene.core('node-2').schedulerModel() ?? expect.fail();
+    for (const id of ['data', 'web'])
+      expect(JSON.stringify(queryHandlers({}).why(model, id, database()))).not.toContain('"command":"cleanup');
     scene.boot('node-1');
     scene.runUntil(() => primary() !== null);
     scene.settle();

@@ -40,6 +40,7 @@ import { type Moment, toEpochMs } from '../messages/moment.ts';
 import { accessDefinitionOf, accessRecord, hasAccess, isBeingUnfenced, unfencingError } from '../rules/access.ts';
 import { withoutFutileIgnores } from '../rules/ignored-failures.ts';
 import { operationModels } from '../rules/operation-settings.ts';
+import { staleReplicas } from '../rules/stale-replicas.ts';
 import { plannedNumbers, plannedValues } from '../state/agent-attributes.ts';
 import {
   type ClusterState,
@@ -125,9 +126,15 @@ export function wholeModel(input: ModelInput): ClusterModel {
     ...(state.removal && { retired: state.removal.retired }),
     ...(state.retries.length > 0 && { retries: retryModels(state, now) }),
     withoutRetry: withoutRetry(configuration),
+    ...staleReplicaModels(cluster),
     ...instanceModels(state, configuration, now),
     inFlight: inFlight(state),
   };
+}
+
+function staleReplicaModels(cluster: ConfiguredState): Pick<ClusterModel, 'staleReplicas'> {
+  const stale = staleReplicas(cluster).map(({ heldBy, node }) => ({ resource: heldBy, node }));
+  return stale.length === 0 ? {} : { staleReplicas: stale };
 }
 
 const withoutRetry = memoized((configuration: ClusterConfiguration): readonly string[] =>

@@ -72,6 +72,10 @@ export const failureCause = (failure: NodeFailure): Cause =>
 /** Like {@link failureCause}, with a warning if an attempt or the cleanup could start the resource on damaged data. */
 function banCause({ model }: PlanIndex, failure: NodeFailure): Cause {
   const cause = failureCause(failure);
+  if (entriesOf(model.staleReplicas ?? [], failure.resource).some(({ node }) => node === failure.node)) {
+    const instructions = t`start the last primary first, because a cleanup could promote the outdated replica on ${failure.node}`;
+    return { ...cause, remedy: remedy({ instructions, command: 'status' }) };
+  }
   const isAtRisk =
     entriesOf(model.retries ?? [], failure.resource).length > 0 || model.withoutRetry?.includes(failure.resource);
   if (!isAtRisk || !cause.remedy?.instructions) return cause;
