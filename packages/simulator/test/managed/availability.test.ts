@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { type AvailabilityException, ServiceIsAvailable } from '../../src/managed/checkers/availability.ts';
 import { UnfitHosts } from '../../src/managed/checkers/unfit-hosts.ts';
-import { type Arbiter, ReferenceCluster } from '../../src/managed/matrix/reference-cluster.ts';
+import { type Arbiter, ReferenceCluster, referenceDocument } from '../../src/managed/matrix/reference-cluster.ts';
 import type { ManagedHost } from '../../src/managed/world/managed-host.ts';
 
 const started = (arbiter: Arbiter = 'bmc'): ReferenceCluster => new ReferenceCluster(arbiter, 'node-1');
@@ -25,6 +25,20 @@ test('an outage is a violation although the status reports it', () => {
   run.active.agents?.crashResource('web');
   expect(() => observe(run)).toThrow(/the service is down after 120 s/);
   expect(run.idle.manager?.core.status().verdict.state).toBe('down');
+});
+
+test('without fencing, a failed stop excuses an outage, and failed starts do not', () => {
+  const document = referenceDocument('bmc').replace(/^fencing:(\n {2}.*)+/m, 'fencing: unfenced');
+  const crashedWith = (operation: string): ReferenceCluster => {
+    const run = started();
+    run.ask({ type: 'configure', document, origin: 'unfenced.yaml' });
+    observe(run);
+    for (const node of run.nodes) run.behavior.agents.set(`web ${operation} ${node}`, 'fails');
+    run.active.agents?.crashResource('web');
+    return run;
+  };
+  expect(observe(crashedWith('stop'))).toBe('exception: failed stop');
+  expect(() => observe(crashedWith('start'))).toThrow(/the service is down after 120 s/);
 });
 
 test('a service whose writes stay frozen does not count as running', () => {

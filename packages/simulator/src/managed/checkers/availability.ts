@@ -236,6 +236,8 @@ export class ServiceIsAvailable implements ManagedChecker {
       'failed stop': () =>
         partition.filter(isStuck).some((stuck) => {
           const survivors = partition.filter((each) => each !== stuck);
+          // An unfenced cluster assumes that a lost node is off, but knows that this one may still run the resource.
+          if (!configuration.fencing.enabled) return true;
           return stuck === host || !canFence(stuck) || !this.#hasAuthority(host, survivors, configuration);
         }),
       'retries are off': () => banned.some((each) => !hasRetries(each, this.#members)),
