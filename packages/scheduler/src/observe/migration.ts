@@ -44,8 +44,8 @@ function isAfter(record: OperationRecord, other: OperationRecord): boolean {
   return (record.lastChangeMs ?? -Infinity) > (other.lastChangeMs ?? Infinity);
 }
 
-const hasResultAfter = ({ results }: Report, other: OperationRecord): boolean =>
-  results.some(({ record }) => showsState(record) && isAfter(record, other));
+const hasResultAfter = ({ history }: Report, other: OperationRecord): boolean =>
+  history?.operations.some((record) => showsState(record) && isAfter(record, other)) === true;
 
 /** `reports` are those of one slot. */
 export function followMigration(model: ClusterModel, reports: readonly Report[]): MigrationState {

@@ -31,7 +31,7 @@ export interface Entry {
 }
 
 export interface Report extends Entry {
-  /** From earliest to latest, without `earlierFailures`. */
+  /** From earliest to latest, without `earlierFailures`. Empty if the resource `isMerelyStopped`. */
   readonly results: readonly Result[];
   readonly state: InstanceState;
   /** The failures that have not expired, whether or not the resource has been recovered from them. */
@@ -134,7 +134,6 @@ const isMerelyStopped = (slot: Slot, { history, begun, failCounts }: Entry): boo
 
 export function readReport(model: ClusterModel, slot: Slot, entry: Entry): Report {
   const { node, recordedAs, history, begun, failCounts } = entry;
-  const records = sortRecords(history?.operations ?? NONE);
   if (isMerelyStopped(slot, entry)) {
     return {
       node,
@@ -142,7 +141,7 @@ export function readReport(model: ClusterModel, slot: Slot, entry: Entry): Repor
       history,
       begun,
       failCounts,
-      results: records.map((record) => ({ record, failure: null })),
+      results: NONE,
       state: STOPPED,
       failures: NONE,
       haveCountsExpired: false,
@@ -162,7 +161,7 @@ export function readReport(model: ClusterModel, slot: Slot, entry: Entry): Repor
     const onFail = isRefusedProbe(record) ? 'restart' : effectiveOnFail(model, node, slot.primitive, record);
     return { record, failure: { record, onFail, hasExpired, predatesProbe } };
   };
-  const results = [...records, ...begun].map((record) => resultOf(record, false));
+  const results = [...sortRecords(history?.operations ?? NONE), ...begun].map((record) => resultOf(record, false));
   const earlier = sortRecords(history?.earlierFailures ?? NONE).map((record) => resultOf(record, true));
   const lasting = earlier.filter(
     ({ failure }) => failure && !failure.hasExpired && ON_FAIL_POLICIES[failure.onFail].survivesProbe,

@@ -22,9 +22,7 @@ export function choiceOf({ members }: Unit, { fits, forecasts, chosen, lostBy }:
   const candidates = members.map((): Candidate[] => []);
   for (const fit of fits) {
     const { node, ratings, running } = fit;
-    const preferences = joined(
-      outcomesOn[node.index]?.map(({ weighed }) => weighed) ?? ratings.map((each) => each.preferences),
-    );
+    const preferences = preferencesOf(ratings, outcomesOn[node.index]);
     const candidate = {
       node: node.name,
       available: node.isAvailable,
@@ -40,9 +38,11 @@ export function choiceOf({ members }: Unit, { fits, forecasts, chosen, lostBy }:
   return { chosen, expected: (chosen && outcomesOn[chosen.node.index]?.slice(1)) ?? [], candidates };
 }
 
-/** Most units affect no other, and `flat` is slow. */
-const joined = (lists: readonly (readonly Preference[])[]): readonly Preference[] =>
-  lists.length === 1 && lists[0] ? lists[0] : lists.flat();
+/** Most units affect no other, and `flatMap` is slow. */
+function preferencesOf(ratings: Fit['ratings'], outcomes: readonly Outcome[] | undefined): readonly Preference[] {
+  if (!outcomes) return ratings.flatMap(({ preferences }) => preferences);
+  return outcomes.length === 1 && outcomes[0] ? outcomes[0].weighed : outcomes.flatMap(({ weighed }) => weighed);
+}
 
 const NONE: readonly Ban[] = [];
 

@@ -3,7 +3,7 @@
 import { type Ban, isMove, type Preference } from '../plan/comparison.ts';
 import type { Affected } from './affected.ts';
 import type { Fit } from './fit.ts';
-import type { Placeable, PlacementNode } from './placeable.ts';
+import { NEUTRAL, type Placeable, type PlacementNode } from './placeable.ts';
 
 export interface Forecast {
   /** The unit that is decided, on the node in question. */
@@ -47,7 +47,7 @@ export function outcomeOf(affected: Affected, fits: readonly Fit[], node: Placem
       }
     }
   }
-  return { placeable, fits, weighed, minor };
+  return { placeable, fits, weighed: weighed.length > 0 ? weighed : NEUTRAL.preferences, minor };
 }
 
 /** Returns in how many units the member would run. */

@@ -52,6 +52,7 @@ export const failureBans = ({ bans }: ObservedSlot, { name }: PlacementNode, rol
 /** Returns the ratings of the members of one primitive, group or clone instance, by the index of the node. */
 export function ratingsOf(facts: Facts, members: readonly SlotMember[]): readonly (readonly Rating[])[] {
   const located = members.map(({ slot }) => namesOf(slot).flatMap((id) => facts.locations.get(id) ?? []));
+  const neutral = members.map(() => NEUTRAL);
   return facts.nodes.map((node) => {
     const ratings = members.map((member, index) => {
       if (member.isFixed) return fixedRating(member, node);
@@ -60,6 +61,7 @@ export function ratingsOf(facts: Facts, members: readonly SlotMember[]): readonl
       const preferences = preferencesOf(facts, member, node, locations, index === 0);
       return bans.length + preferences.length === 0 ? NEUTRAL : { bans, preferences };
     });
+    if (ratings.every((rating) => rating === NEUTRAL)) return neutral;
     return ratings.some(isAvoided) ? withNegativeTotals(members, ratings) : ratings;
   });
 }
