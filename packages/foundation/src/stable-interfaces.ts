@@ -90,7 +90,7 @@ export const STABLE_COMMANDS: Readonly<Record<string, StableCommand>> = {
   events: command('follow resource node since until', 'JournalEntry'),
   audit: command('user since until failed limit', 'listAuditRecords'),
   doctor: command('', 'Examination'),
-  'config show': command('', 'CurrentConfiguration'),
+  'config show': command('output', 'CurrentConfiguration'),
   'config check': command('document-only', 'ConfigurationCheck'),
   'config plan': command('redact', 'ConfigurationPlan'),
   'config apply': change('yes'),

@@ -142,11 +142,8 @@ export async function collectHostFacts(
     secrets: [...secrets],
     devices: [...devices],
     ring: ring && ringFacts(ring),
-    isVirtualMachine: await isVirtualMachine(),
     ringPort: look.ringPort ?? configuration?.ports.ring ?? null,
-    unprivilegedPortStart: await readFile(UNPRIVILEGED_PORT_START, 'utf8').then(Number, () => null),
-    canSwap: await canSwapToDisk(),
-    hasWatchdogDevice: existsSync('/dev/watchdog'),
+    ...(await kernelFacts()),
     emptyFile: await emptyFile,
     disk,
     drbdHandlers,
@@ -156,6 +153,13 @@ export async function collectHostFacts(
     missed,
   };
 }
+
+const kernelFacts = async () => ({
+  isVirtualMachine: await isVirtualMachine(),
+  unprivilegedPortStart: await readFile(UNPRIVILEGED_PORT_START, 'utf8').then(Number, () => null),
+  canSwap: await canSwapToDisk(),
+  hasWatchdogDevice: existsSync('/dev/watchdog'),
+});
 
 const pathIfEmpty = (path: string): Promise<string | null> =>
   readFile(path, 'utf8').then(
