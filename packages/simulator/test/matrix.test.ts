@@ -19,6 +19,7 @@ test.each(['failures', 'interruptions', 'sick-hosts', 'procedures'] as const)(
 
 test.each([
   ...selectCells({ name: 'failures', part: 1, parts: 1, cell: 'promotable/*/always/ignore' }),
+  ...selectCells({ name: 'failures', part: 1, parts: 1, cell: 'cloned-group-first/probe-and-stop/everywhere/*/*' }),
   ...selectCells({ name: 'interruptions', part: 1, parts: 1, cell: 'promotable/*/power-loss-1/2-nodes-dc-1' }),
   ...selectCells({ name: 'sick-hosts', part: 1, parts: 1, cell: 'system-disk/active/*/bmc/lasts' }),
   ...selectCells({ name: 'procedures', part: 1, parts: 1, cell: 'rename-volume/bmc/alone' }),

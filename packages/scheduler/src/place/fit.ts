@@ -121,9 +121,16 @@ function counts(allocation: Allocation, link: Link, unit: Unit, node: PlacementN
   const member = unit.members[link.member];
   if (!member) return false;
   if (member.isFixed && !isNeed(link)) return member.activeOn.includes(node);
-  if (member.isBlocked && link.kind === 'colocation') return false;
+  if (link.kind === 'colocation' && isBlockedOn(unit, link.member, node)) return false;
   return runsOn(allocation, unit, link.member, node);
 }
+
+/** True if the member is blocked, or would have to start behind a blocked member of its group. */
+const isBlockedOn = ({ members }: Unit, member: number, node: PlacementNode): boolean =>
+  members.some(
+    ({ isBlocked }, index) =>
+      isBlocked && (index === member || (index < member && !members[member]?.activeOn.includes(node))),
+  );
 
 function runsOn(allocation: Allocation, unit: Unit, member: number, node: PlacementNode): boolean {
   const position = allocation.positionOf(unit);
