@@ -163,6 +163,7 @@ const isDecision = (body: MessageBody): boolean =>
   body.type === 'settled' ||
   body.type === 'retry' ||
   body.type === 'fallback' ||
+  body.type === 'ending-primaries' ||
   (body.type === 'unfencing' && body.step === 'started') ||
   (body.type === 'fencing' && isFencingDecision(body));
 

@@ -37,6 +37,7 @@ import { neededTargets } from './fencing/targets.ts';
 import { hasStoppedAll, mayBeginWhileFenced, mayRunWhileFrozen, runGates } from './gates.ts';
 import { placementAttributeChanges } from './planning/attribute-changes.ts';
 import { type DispatchInput, dispatchOf } from './planning/dispatch.ts';
+import { reviewPrimaries } from './planning/ending-primaries.ts';
 import { reviewFallbacks } from './planning/fallbacks.ts';
 import { readyActions } from './planning/next-steps.ts';
 import { stepNotifications } from './planning/notifications.ts';
@@ -71,6 +72,8 @@ function decide(cycle: Cycle): void {
   if (may(view, 'unfence')) memory.unfencing.reconcile(view, effects);
   const drainPlans = drainingNodes(state).map((node) => drain(cycle, node));
 
+  const ending = reviewPrimaries(view, plan);
+  if (ending) effects.send.push({ type: 'ending-primaries', epoch: view.epoch, ...ending });
   const dispatched = dispatch(cycle, gate(cycle, model, plan));
   const recovery = recover(cycle, model, plan);
 

@@ -64,7 +64,7 @@ import {
 } from './apply/context.ts';
 import { applyDescribed } from './apply/instances/agent-metadata.ts';
 import { applyAttributes, applyDampened } from './apply/instances/attributes.ts';
-import { applyDispatch, applySettled } from './apply/instances/dispatches.ts';
+import { applyDispatch, applyEndingPrimaries, applySettled } from './apply/instances/dispatches.ts';
 import { applyFallback, INTERVENTIONS } from './apply/instances/fallbacks.ts';
 import { applyLaunchable } from './apply/instances/launch-failures.ts';
 import { noteSent, probeAfterSenders, sendersIn } from './apply/instances/migrations.ts';
@@ -164,6 +164,7 @@ const ADMISSION: { readonly [Type in OrderedBody['type']]: Rule<MessageOf<Type>>
   overdue: fromDcInThisEpoch,
   retry: fromDcInThisEpoch,
   fallback: fromDcInThisEpoch,
+  'ending-primaries': fromDcInThisEpoch,
   dampened: fromDcInThisEpoch,
   incidents: fromDcInThisEpoch,
   'caught-up': inThisEpoch,
@@ -222,6 +223,7 @@ const HANDLERS: { readonly [Type in Handled]: Handler<MessageOf<Type>> } = {
   overdue: applyOverdue,
   retry: applyRetry,
   fallback: applyFallback,
+  'ending-primaries': applyEndingPrimaries,
   dampened: applyDampened,
   incidents: (context, update) => {
     if (update.takeoverGaps !== undefined) context.state.takeoverGaps = update.takeoverGaps;

@@ -160,6 +160,7 @@ describe.each<readonly [string, ClusterCommand]>([
   ['a ban', avoiding('data')],
   ['a ban of its role', changed('prefer: node-1, score: 200', 'avoid: node-1, score: must')],
   ['a ban of a resource that it needs', avoiding('cache')],
+  ['a ban by a rule', changed('constraints: [', '$&{ locate: data, avoid: not defined pingd, score: must }, ')],
   ['a stop', changed('data: {', '$& target-role: Stopped,')],
 ])('a primary that has to end because of %s', (_, command) => {
   it('does not spare a cleanup its confirmation', () => {
@@ -177,6 +178,30 @@ describe.each<readonly [string, ClusterCommand]>([
     expect(primary()).toBeNull();
     expect(scene.core('node-1').status().failures).toMatchObject([{ resource: 'data', node: 'node-2' }]);
   });
+});
+
+it('a cleanup needs a confirmation while the primary ends because an attribute has changed', () => {
+  const text = database().replace('constraints: [', '$&{ locate: data, avoid: pingd < 1, score: must }, ');
+  const { scene, primary, expectNoPromotion } = withStaleReplica({ text });
+  scene.write('node-1', { scope: 'transient', owner: 'node-1', name: 'pingd', value: '0', delayMs: null });
+  scene.runUntil(() => scene.log.includes('stop web node-1'));
+  expect(primary()).toBe('node-1');
+  expect(scene.ask('node-2', cleanup(null)).refusal?.code).toBe(STALE);
+  expectNoPromotion();
+});
+
+it('a change that restarts the primary clears the failures of the replica only when the primary is back', () => {
+  const { scene, run, primary } = withStaleReplica();
+  const from = scene.log.length;
+  scene.ask('node-2', changed(':redis', ':redis, parameters: { port: 1 }'));
+  expect(scene.ask('node-2', cleanup(null)).refusal?.code).toBe(STALE);
+  scene.settle();
+  expect(scene.log.slice(from).filter((line) => /^(promote data|start data node-2)/.test(line))).toEqual([
+    'promote data node-1',
+    'start data node-2',
+  ]);
+  run(cleanup(null));
+  expect(primary()).toBe('node-1');
 });
 
 it('a cleanup needs no confirmation if the primary only waits for a resource that is banned from its node', () => {

@@ -476,6 +476,14 @@ export const BlockedResource = Informational(
 );
 export type BlockedResource = Static<typeof BlockedResource>;
 
+/** The primaries that the DC's plan demotes or stops, in place of the previous list. */
+const EndingPrimaries = Type.Object({
+  type: Type.Literal('ending-primaries'),
+  epoch: Epoch,
+  version: Count,
+  instances: InstanceLocations,
+});
+
 /** The DC has no work left, apart from the blocked resources. */
 const Settled = Type.Object({
   type: Type.Literal('settled'),
@@ -549,6 +557,7 @@ export const MESSAGE_SCHEMAS = {
   overdue: Overdue,
   retry: RetryUpdate,
   fallback: FallbackUpdate,
+  'ending-primaries': EndingPrimaries,
   command: Command,
   bootstrap: BootstrapMessage,
   durable: Durable,

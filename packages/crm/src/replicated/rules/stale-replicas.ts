@@ -21,16 +21,10 @@ import {
 import { memoized } from '@nyx/foundation';
 import { isHardError, ON_FAIL_POLICIES } from '@nyx/scheduler/replay';
 import { bansIn } from '../state/agent-attributes.ts';
-import {
-  type ClusterState,
-  type ConfiguredState,
-  findNode,
-  isInStandby,
-  isNodeOnline,
-} from '../state/cluster-state.ts';
+import { type ClusterState, type ConfiguredState, findNode, isNodeOnline } from '../state/cluster-state.ts';
 import { cleanUpInstances, hasFailedStop } from '../state/failures.ts';
 import { findInstance, type Instance, instancesOf, sendEvent } from '../state/instance.ts';
-import { effectiveOverrides, isKeptStopped, maintenanceOf } from '../state/overrides.ts';
+import { effectiveOverrides, maintenanceOf } from '../state/overrides.ts';
 import { onFailOf } from './operation-settings.ts';
 import { isBanned } from './waivers.ts';
 
@@ -46,61 +40,23 @@ export interface StaleReplica {
   readonly failed: Instance | null;
 }
 
+/** Returns the promotable primitives whose replicas can become stale. */
 const replicasWithoutRetry = memoized((configuration: ClusterConfiguration) =>
   placedPrimitives(configuration).filter((placed) => placed.clone?.promotion && !allowsRetry(configuration, placed)),
 );
 
-/** Whether the instance is monitored as promoted, on a node that it does not have to leave. */
-function isSteadyPrimary(view: ConfiguredState, placed: PlacedPrimitive, instance: Instance) {
-  const { state, configuration } = view;
-  const { node, wasPromoted, isRechecked } = instance;
-  return (
-    (instance.state === 'promoted' || (wasPromoted && isRechecked)) &&
-    findNode(state, node)?.condition === 'online' &&
-    !isInStandby(state, node) &&
-    !maintenanceOf(effectiveOverrides(state, configuration), placed, node) &&
-    !isOrderedOff(view, placed, node)
+/** Returns their instances that were promoted when their role was last known. */
+export const primariesOf = ({ state, configuration }: ConfiguredState): readonly Instance[] =>
+  replicasWithoutRetry(configuration).flatMap((placed) =>
+    instancesOf(state, namesInState(configuration, placed)).filter(({ wasPromoted }) => wasPromoted),
   );
-}
 
-/** The constraints that ban a resource, or its promoted role, from one node by name. */
-const namedBans = memoized(({ constraints }: ClusterConfiguration) =>
-  Map.groupBy(
-    constraints.flatMap((each) =>
-      each.kind === 'location' && each.score <= -SCORE_INFINITY && each.role !== 'Unpromoted' ? each : [],
-    ),
-    ({ resource }): string => resource,
-  ),
-);
-
-/** Whether an operator has stopped the primitive or one that it needs, or has banned either from the node. */
-function isOrderedOff({ state, configuration }: ConfiguredState, own: PlacedPrimitive, node: string): boolean {
-  const isBannedThere = (placed: PlacedPrimitive): boolean =>
-    [placed.primitive.id, placed.group, placed.clone?.id]
-      .flatMap((id) => (id && namedBans(configuration).get(id)) || [])
-      .some(({ nodes, role }) => nodes === node && (role === null || placed.primitive === own.primitive));
-  return (
-    prerequisitesOf(configuration, own, 'anywhere').some((each) => isKeptStopped(state, each)) ||
-    prerequisitesOf(configuration, own, 'on-its-node').some(isBannedThere)
-  );
-}
-
-const needsOf = memoized((configuration: ClusterConfiguration) =>
-  Map.groupBy([...serviceLayout(configuration).neededBy.values()].flat(), ({ dependent }) => dependent),
-);
-
-/** Returns the primitive, and those that it cannot run without. */
-function prerequisitesOf(
-  configuration: ClusterConfiguration,
-  { primitive }: PlacedPrimitive,
-  where: 'anywhere' | 'on-its-node',
-): readonly PlacedPrimitive[] {
-  const found = new Set<string>([primitive.id]);
-  for (const each of found)
-    for (const { needed, by } of needsOf(configuration).get(each) ?? [])
-      if (where === 'anywhere' || by !== 'order') found.add(needed);
-  return [...found].flatMap((each) => primitiveOf(configuration, each) ?? []);
-}
+/** Whether the instance is monitored as promoted, and the DC's plan leaves it so. */
+const isSteadyPrimary = ({ state, configuration }: ConfiguredState, placed: PlacedPrimitive, instance: Instance) =>
+  (instance.state === 'promoted' || (instance.wasPromoted && instance.isRechecked)) &&
+  !instance.mayEnd &&
+  findNode(state, instance.node)?.condition === 'online' &&
+  !maintenanceOf(effectiveOverrides(state, configuration), placed, instance.node);
 
 /** Returns the primitive, and those that cannot run without it. */
 function withDependents(configuration: ClusterConfiguration, id: string): ReadonlySet<string> {
@@ -142,13 +98,19 @@ function obstaclesIn({ state, configuration }: ConfiguredState): readonly Obstac
 }
 
 /** Returns one entry for each stale replica and each primitive that holds it back. A clone that was never promoted has none. */
-export function staleReplicas(view: ConfiguredState): readonly StaleReplica[] {
+export const staleReplicas = (view: ConfiguredState): readonly StaleReplica[] =>
+  heldReplicas(view, (placed, instance) => isSteadyPrimary(view, placed, instance));
+
+/** Returns the replicas that are held back, of the clones in which no instance `isCurrent`. */
+function heldReplicas(
+  view: ConfiguredState,
+  isCurrent: (placed: PlacedPrimitive, instance: Instance) => boolean,
+): readonly StaleReplica[] {
   const { state, configuration } = view;
   const orphaned = replicasWithoutRetry(configuration).flatMap((placed) =>
     namesInState(configuration, placed).filter(
       (name) =>
-        state.lastPromoted[name] !== undefined &&
-        !instancesOf(state, [name]).some((each) => isSteadyPrimary(view, placed, each)),
+        state.lastPromoted[name] !== undefined && !instancesOf(state, [name]).some((each) => isCurrent(placed, each)),
     ),
   );
   // Pacemaker decides on the promotions of an observer.
@@ -201,13 +163,22 @@ export function cleanUpInPassing(
   }
 }
 
-/** Completes the cleanups that have waited for a probe to find the primary. */
-export function resumeCleanups(view: ConfiguredState): void {
+/**
+ * Cleans up after a change that may also end a primary. Only the plans that follow show whether it does, so the failures
+ * that hold back a replica stay until {@link resumeCleanups}.
+ */
+export function cleanUpAfterChange(view: ConfiguredState, instances: readonly Instance[]): void {
+  const holders = new Set(heldReplicas(view, () => false).flatMap(({ failed }) => failed ?? []));
+  cleanUpInPassing(view.state, instances, holders);
+  for (const instance of instances) if (holders.has(instance)) instance.awaitsPrimary = true;
+}
+
+/** Completes the cleanups that have waited for a steady primary, when no work is left. Returns whether there were any. */
+export function resumeCleanups(view: ConfiguredState): boolean {
   const waiting = view.state.instances.filter(({ awaitsPrimary }) => awaitsPrimary);
-  if (waiting.length === 0) return;
+  if (waiting.length === 0) return false;
   const holders = holdersOfStaleReplicas(view);
-  cleanUpInstances(
-    view.state,
-    waiting.filter((each) => !holders.has(each)),
-  );
+  const released = waiting.filter((each) => !holders.has(each));
+  cleanUpInstances(view.state, released);
+  return released.length > 0;
 }

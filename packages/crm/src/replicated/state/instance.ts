@@ -140,7 +140,9 @@ export const Instance = Type.Object({
   expiryFromMs: Type.Optional(Type.Union([Num, Type.Literal('suspended')])),
   /** Whether the resource may still return to this node if its failover fails. See `rules/fallbacks.ts`. */
   fallback: Type.Optional(OneOf('possible', 'running', 'over')),
-  /** The end of maintenance mode clears the failures once a probe has found the primary. See `rules/stale-replicas.ts`. */
+  /** The DC's plan ends this primary, or the latest change has no plan yet. See `dc/planning/ending-primaries.ts`. */
+  mayEnd: Type.Optional(Type.Literal(true)),
+  /** The failures are cleared once the cluster settles with a primary. See `rules/stale-replicas.ts`. */
   awaitsPrimary: Type.Optional(Type.Literal(true)),
   launchFailure: Nullable(LaunchFailure),
   /** While the instance is busy: what to restore if the operation never reaches its agent. */

@@ -10,7 +10,7 @@ import {
   withoutNumber,
 } from '@nyx/config';
 import { recordAdditions } from '../../reporting/record.ts';
-import { cleanUpInPassing, holdersOfStaleReplicas } from '../../rules/stale-replicas.ts';
+import { cleanUpAfterChange, primariesOf } from '../../rules/stale-replicas.ts';
 import { type ClusterState, type CommittedState, isNodeOnline, withCommitted } from '../../state/cluster-state.ts';
 import { cleanUpInstances } from '../../state/failures.ts';
 import { instancesOf } from '../../state/instance.ts';
@@ -29,6 +29,8 @@ export function applyToInstances(
   overridesBefore: CommittedState['overrides'],
 ): void {
   noteAdditions(state, before, after);
+  // A cleanup can be ordered between this change and its first plan.
+  for (const primary of primariesOf({ state, configuration: after })) primary.mayEnd = true;
   retryCorrected(state, before, after);
   if (before.observing && after.observing) forgetRedefined(state, before, after);
   probeAfterMaintenance(state, after, overridesBefore);
@@ -90,7 +92,7 @@ function retryCorrected(state: ClusterState, before: ClusterConfiguration, after
       .map(({ resource }) => resource),
   );
   const corrected = [...failed].filter((resource) => definitionOf(before, resource) !== definitionOf(after, resource));
-  cleanUpInPassing(state, instancesOf(state, corrected), holdersOfStaleReplicas({ state, configuration: after }));
+  cleanUpAfterChange({ state, configuration: after }, instancesOf(state, corrected));
 }
 
 /** Cleans up each resource whose maintenance mode has ended: an operator may have changed it while it was not monitored. */
@@ -106,7 +108,5 @@ function probeAfterMaintenance(
       ({ node }) => maintenanceOf(before, placed, node) && !maintenanceOf(now, placed, node),
     ),
   );
-  const holders = holdersOfStaleReplicas({ state: withCommitted(state, { overrides: before }), configuration });
-  cleanUpInPassing(state, released, holders);
-  for (const instance of released) if (holders.has(instance)) instance.awaitsPrimary = true;
+  cleanUpAfterChange({ state, configuration }, released);
 }

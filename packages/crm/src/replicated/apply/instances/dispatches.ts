@@ -5,6 +5,7 @@ import type { ClusterEvent } from '../../../reporting/catalog.ts';
 import type { Dispatch, MessageOf, NotificationProgress } from '../../messages/messages.ts';
 import { recordPlan, recordTransitionEnd, writeEntry } from '../../reporting/record.ts';
 import { followSuspensions } from '../../rules/failure-expiry.ts';
+import { resumeCleanups } from '../../rules/stale-replicas.ts';
 import { type ClusterState, noTransition, plannedRevision, unsettle, versionOf } from '../../state/cluster-state.ts';
 import { clearFailures, instanceRecord, removeBlankInstances, sendEvent } from '../../state/instance.ts';
 import { operationsOnOnlineNodes } from '../../state/instance-queries.ts';
@@ -57,6 +58,13 @@ function announce(context: ApplyContext, { announce: plan, because }: Dispatch):
   recordPlan(context, plan, because);
 }
 
+/** Records which primaries the DC's plan ends, unless a change has been committed since that plan. */
+export function applyEndingPrimaries({ state }: ApplyContext, message: MessageOf<'ending-primaries'>): void {
+  if (message.version !== versionOf(state)) return;
+  for (const instance of state.instances) delete instance.mayEnd;
+  for (const key of message.instances) instanceRecord(state, key).mayEnd = true;
+}
+
 /** Ends the transition: the DC has no more actions that can run. Moves end too, even if they did not complete. */
 export function applySettled(context: ApplyContext, settled: MessageOf<'settled'>): void {
   const { state } = context;
@@ -64,6 +72,7 @@ export function applySettled(context: ApplyContext, settled: MessageOf<'settled'
   if (operationsOnOnlineNodes(state).length > 0) return;
   // A restart whose stop is blocked must not leave the resource stopped later: the operator wants it to run.
   if (state.transition.restarts.length > 0) return startAgain(context, state.transition.restarts);
+  if (context.configuration && resumeCleanups({ state, configuration: context.configuration })) return;
   const { isAttempt } = state.transition;
   state.settled = true;
   state.blocked = settled.blocked;

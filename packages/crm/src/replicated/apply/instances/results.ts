@@ -8,7 +8,6 @@ import { isLeaving } from '../../machines/node-machine.ts';
 import type { Report, Result } from '../../messages/messages.ts';
 import { recordArrival, recordBookmark, recordResult, writeEntry, writeTrigger } from '../../reporting/record.ts';
 import { noteNotified } from '../../rules/post-notifications.ts';
-import { resumeCleanups } from '../../rules/stale-replicas.ts';
 import { claimObstacle } from '../../rules/unpromotable-volumes.ts';
 import { withChange } from '../../state/agent-attributes.ts';
 import { type ClusterState, findNode, unsettle } from '../../state/cluster-state.ts';
@@ -99,8 +98,6 @@ export function finishOperation(context: ApplyContext, operation: OperationInFli
   if (!isRoutine || multiple !== null) writeEnd(context, operation, ended, result, multiple, hasArrived);
   if (multiple !== null) reportMultipleActive(context, multiple, (node) => isManaged(context, { ...ended, node }));
   if (operation.kind !== 'stop') noteSupervision(instance, result);
-  if (operation.kind === 'probe' && instance.state === 'promoted' && context.configuration)
-    resumeCleanups({ state, configuration: context.configuration });
   if (isCanceled || (isRoutine && meaning === 'failed')) return;
   if (meaning === 'failed') noteFailure(context, ended, null);
   else if (multiple === null) noteLocation(context, instance, operation, hasArrived);
