@@ -50,7 +50,10 @@ const projects: readonly Settings[] = [
     name,
     ...SHARE_MODULES,
     root: `packages/${name}`,
-    setupFiles: [join(import.meta.dirname, 'test', 'property-seed.ts')],
+    setupFiles: [
+      join(import.meta.dirname, 'test', 'property-seed.ts'),
+      ...(name === 'cli' ? ['test/command-marks.ts'] : []),
+    ],
     include: ['src/**/*.test.ts', 'test/**/*.test.ts'],
     testTimeout: TIMEOUT_MS,
     hookTimeout: TIMEOUT_MS,

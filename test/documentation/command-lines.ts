@@ -31,5 +31,10 @@ export function commandLinesIn(text: string): readonly string[] {
 /** Returns a map from each documented command line to the first page that contains it. */
 export function documentedLines(): ReadonlyMap<string, string> {
   const pages = globSync(['*.md', 'docs/**/*.md', '{test,tools}/*/README.md'], { cwd: ROOT }).toSorted().toReversed();
-  return new Map(pages.flatMap((page) => commandLinesIn(pageAt(page)).map((line) => [line, page] as const)));
+  // The error reference is generated from messages, whose commands have their own test.
+  return new Map(
+    pages
+      .filter((page) => page !== 'docs/reference/errors.md')
+      .flatMap((page) => commandLinesIn(pageAt(page)).map((line) => [line, page] as const)),
+  );
 }

@@ -326,10 +326,14 @@ async function splitBrainIsResolved(holder: Guest, other: Guest): Promise<void> 
     );
   });
   await checkServes(holder, 'the service keeps running');
-  const [, discardCommand = '', reconnectCommand = ''] =
-    /run: (drbdadm .+)\. On the other node, run: (.+)$/.exec((await splitBrainWarning())?.nextStep?.text ?? '') ?? [];
+  const steps = (await splitBrainWarning())?.nextStep?.steps ?? [];
+  const [discardCommand = '', reconnectCommand = ''] = steps.flatMap(({ commands }) =>
+    commands.map(({ line }) => line),
+  );
   await other.must(discardCommand);
-  // The DRBD reconnect command fails harmlessly if the node is already trying to connect.
+  // Each command runs twice. The reconnection fails harmlessly if the node is already trying to connect.
+  await other.run(discardCommand);
+  await holder.run(reconnectCommand);
   await holder.run(reconnectCommand);
   await eventually('the commands shown in the status resolve the split brain', () => isSyncedSecondary(other));
   for (const machine of [holder, other]) await machine.must('drbdadm adjust data');

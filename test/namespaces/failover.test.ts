@@ -81,8 +81,8 @@ describe.skipIf(!canMakeNodes)('a cluster whose active node dies', () => {
     await shell(`nyxctl standby ${other} --reason 'fence repair'`);
     const paths = 'status,events?after=0,incidents,outages,ring,resources/unknown';
     const [english, japanese] = [await read('en', paths), await read('ja', paths)];
-    expect(english).toContain(': fence repair)');
-    expect(japanese).toContain('理由: fence repair)');
+    expect(english).toContain(': “fence repair”)');
+    expect(japanese).toContain('理由: “fence repair”)');
     // The ring process wrote the first text, and the second is an error's general remedy.
     expect(JSON.parse(await read('ja', 'status')).quorum.reason).toMatch(/[ぁ-ん]/);
     expect(JSON.parse(await read('ja', 'unknown')).remedy).toMatch(/[ぁ-ん]/);

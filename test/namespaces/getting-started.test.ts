@@ -99,8 +99,8 @@ describe.skipIf(!canMakeNodes || reason !== null)('the getting-started guide', (
       const added = await type(first, 'on either host, fence devices');
       expect(added.match(/^works .*: on\b/gm), added).toHaveLength(2);
       // The simulated BMCs have only the older cipher suite.
-      const refused = await first.must(pages.take('nyxctl fence-device set power-primary cipher=17'));
-      expect(refused).toMatch(/^FAILS .* cipher=3 /m);
+      const refused = await first.run(pages.take('nyxctl fence-device set power-primary cipher=17'));
+      expect(refused).toMatchObject({ status: 1, stdout: expect.stringMatching(/^FAILS .* cipher suite 17/m) });
       expect(await first.must(pages.take('nyxctl fence-device set power-primary cipher=3'))).toMatch(/^works /m);
       await first.must(pages.take('nyxctl fence-device set power-primary ipmitool_timeout=10'));
       await type(second, 'on either host, the service');

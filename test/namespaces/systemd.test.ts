@@ -113,7 +113,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a systemd unit as a resource'
   it('is restarted when its cgroup reports that its process has died', async () => {
     // Before killing the unit, wait for its first monitor, which sets up the cgroup watch under test. An earlier kill
     // would be detected by the monitor instead.
-    await host.until("nyxctl status | grep web | grep -q 'kernel event'");
+    await host.until("nyxctl status --details | grep web | grep -q 'kernel event'");
     const before = await property('MainPID');
     await host.must(`kill -KILL ${before}`);
     await host.until(`test "$(systemctl show --value --property=MainPID web.service)" -gt ${before}`);

@@ -1,4 +1,5 @@
 /** Finds every string of the product that names a `nyxctl` command, whether or not it is marked for translation. */
+import { withCommandMarks, withoutCommandMarks } from '@nyx/foundation/commands';
 import { repositoryFiles } from './repository.ts';
 import { isTest, type SourceFile, type SyntaxNode, walk } from './source-file.ts';
 
@@ -8,6 +9,9 @@ export interface ProductText {
   /** A value that is known only at run time is `{0}`. */
   readonly text: string;
 }
+
+/** Returns a template as a reader sees it. */
+export const plainTextOf = (template: string): string => withoutCommandMarks(withCommandMarks(template));
 
 /** Returns the texts that an expression can have, with each branch of its conditions. */
 function textsOf(node: SyntaxNode, source: SourceFile): readonly string[] {
@@ -39,7 +43,7 @@ function textsIn(source: SourceFile): readonly ProductText[] {
     if (node.start < helpEnd || !/^(Literal|TemplateLiteral|ConditionalExpression)$/.test(node.type)) return;
     for (const each of textsOf(node, source)) {
       const text = name === BARE_COMMANDS[owner] && /^[a-z]+ /.test(each) ? `nyxctl ${each}` : each;
-      if (text.includes('nyxctl ')) found.push({ path, line: source.lineAt(node.start), text });
+      if (text.includes('nyxctl ')) found.push({ path, line: source.lineAt(node.start), text: plainTextOf(text) });
     }
   });
   return found;

@@ -1,7 +1,7 @@
 import { chmodSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { keepMessagesAsData, t } from '@nyx/foundation';
+import { inSteps, keepMessagesAsData, t } from '@nyx/foundation';
 import { inLanguage } from '@nyx/foundation/language';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import type { AlertAddress, AlertPayload, Delivery } from '../src/index.ts';
@@ -68,7 +68,7 @@ test('sends the event as JSON to a webhook and as a post to Mattermost', async (
 });
 
 test.each([
-  ['mentions', '@all, <!here> と@bob', '`@all,` `<!here>` と`@bob`'],
+  ['mentions', '@all, <!here> と@bob', '`@all`, `<!here>` と`@bob`'],
   ['a labeled link', '![sign in](//evil.test)', '`![sign` `in](//evil.test)`'],
   ['a link as in Slack', '<//evil.test | here>', '`<//evil.test` `|` `here>`'],
   ['bare links', 'https://evil.test www.evil.test', '`https://evil.test` `www.evil.test`'],
@@ -76,11 +76,24 @@ test.each([
   ['the end of a code span', '` \\ `@all', '‘ `\\` ‘`@all`'],
   ['a new block', 'a\n\n---\n# b', 'a --- `#` b'],
   ['emphasis and emojis', '**a** _b_ ocf:heartbeat:nginx', '`**a**` `_b_` `ocf:heartbeat:nginx`'],
+  ['an address before a colon', 'Probe of http://a/: refused.', 'Probe of `http://a/`: refused.'],
   ['a plain command', 'Run: nyxctl cleanup res_ip --node=a', 'Run: nyxctl cleanup res_ip --node=a'],
   ['a command with markup', 'systemctl stop pg@15 && ls /a/*', 'systemctl stop `pg@15` `&&` ls `/a/*`'],
 ])('Mattermost gets %s as literal text', async (_, text, markdown) => {
   await send({ to: 'mattermost', webhook: webhook() }, { ...PAYLOAD, kind: 'service-down', text });
   expect(posts).toMatchObject([{ attachments: [{ text: markdown }] }]);
+});
+
+test('Mattermost gets a procedure as a list with code spans, and other recipients as plain text', async () => {
+  onTestFinished(keepMessagesAsData());
+  const text = inSteps([t`Check \`df -h\` for ${'`rm -r a`'}.`, t`Run: [[*# systemctl stop pg@15 && sync]]`]);
+  await send({ to: 'mattermost', webhook: webhook() }, { ...PAYLOAD, kind: 'service-down', text });
+  await send({ to: 'webhook', webhook: webhook() }, { ...PAYLOAD, kind: 'service-down', text });
+  expect(posts).toMatchObject([
+    { attachments: [{ text: '1. Check `df -h` for ‘rm -r a‘.\n2. Run: `systemctl stop pg@15 && sync`' }] },
+    { text: 'Check `df -h` for `rm -r a`. Run: systemctl stop pg@15 && sync' },
+  ]);
+  expect(JSON.stringify(posts)).not.toMatch(/\p{Noncharacter_Code_Point}/u);
 });
 
 test('service alerts omit the alert kind and event number, so that they read well on a phone', async () => {

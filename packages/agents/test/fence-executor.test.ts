@@ -94,7 +94,7 @@ test.each<[string, string, Partial<FenceResult>]>([
   [
     'any other code is failure',
     'echo "Unable to connect" >&2; exit 1',
-    { succeeded: false, exitReason: 'Unable to connect' },
+    { succeeded: false, exitReason: '“Unable to connect”' },
   ],
   ['exit code 2 is failure, because it means off only for status', 'exit 2', { succeeded: false, exitCode: 2 }],
   ['a crash is failure', 'kill -SEGV $$', { status: 'error', succeeded: false }],

@@ -10,7 +10,7 @@ import { joinSentences, type Log, NyxError, nearestWord, t, translatedResponse }
 import fastify, { type FastifyInstance, type FastifyRequest } from 'fastify';
 import { rateLimit } from './access/rate-limit.ts';
 import { auditRequests } from './audit/audit-requests.ts';
-import { forReader } from './http/language.ts';
+import { forReader, withPreferredMarks } from './http/language.ts';
 import { BODY_BYTES_MAX } from './http/messages.ts';
 import { pathOf, sendProblem } from './http/problem.ts';
 import * as schemas from './http/schemas.ts';
@@ -242,12 +242,15 @@ function throttleRemoteRequests(app: FastifyInstance): void {
 /** Renders the messages of each response for its reader. */
 function translateResponses(app: FastifyInstance): void {
   app.addHook('preSerialization', (request, reply, response, done) => {
-    reply.header('vary', 'accept-language');
+    reply.header('vary', 'accept-language, prefer');
     done(
       null,
       forReader(request, () => translatedResponse(response)),
     );
   });
+  app.addHook('onSend', (request, _reply, payload, done) =>
+    done(null, typeof payload === 'string' ? withPreferredMarks(request, payload) : payload),
+  );
 }
 
 /** Creates the API application, ready to handle requests. Closing it ends its event streams. */

@@ -1,7 +1,9 @@
 /** Sample statuses of the reference deployment, used to test screens and schemas. */
+
 import type { LinkStatus, NodeStatus, ResourceStatus, StatusView } from '@nyx/contract';
 import { withUnknownVerdict } from '@nyx/contract/problems';
 import { withVerdict } from '@nyx/crm/core';
+import { marked } from '@nyx/foundation';
 
 const link = (index: number, change: Partial<LinkStatus> = {}): LinkStatus => ({
   peer: 'nyx-secondary',
@@ -89,7 +91,7 @@ const lostOn = (node: string, error: string): Known => ({
     {
       code: 'NYX_CLUSTER_FENCING_FAILS',
       message: `Failover is blocked: ${node} could not be fenced.`,
-      remedy: `Make sure that ${node} is powered off, which interrupts its services. A takeover while it runs can destroy data. If failover stays blocked, run: nyxctl recover`,
+      remedy: marked`Make sure that ${node} is powered off, which interrupts its services. A takeover while it runs can destroy data. If failover stays blocked, run: [[nyxctl recover]]`,
       problem: { kind: 'fencing', severity: 'critical', nodes: [node], error },
     },
   ],
@@ -156,6 +158,7 @@ function assessed(
     canConfigure: true,
     hasBans: false,
     refusalCode: undefined,
+    rejectionOf: () => null,
     replicaStartOf: () => null,
     isPermitted: () => true,
     isRecovered: false,
@@ -362,8 +365,7 @@ export const unfencedStatus = (known: Known = {}): StatusView =>
           code: 'NYX_CLUSTER_UNFENCED',
           message:
             'The cluster runs unfenced: a node that is only partitioned is assumed dead, and a service may run twice.',
-          remedy:
-            'Add a fence device for each node and remove fencing: none, then: nyxctl config apply /etc/nyx/nyx.yaml',
+          remedy: marked`Add a fence device for each node and remove fencing: none, then: [[nyxctl config apply /etc/nyx/nyx.yaml]]`,
         },
       ],
       ...known,
@@ -385,7 +387,7 @@ export const divergedStatus = (): StatusView =>
           code: 'NYX_CLUSTER_DIVERGED',
           message:
             'nyx-secondary changed the configuration while it was partitioned (version 5 there, version 5 here); its copy is saved on nyx-secondary',
-          remedy: 'Compare, then on nyx-secondary: nyxctl config apply /var/lib/nyx/diverged/5-81b03d0c2f11.yaml',
+          remedy: marked`Compare, then on nyx-secondary: [[nyxctl config apply /var/lib/nyx/diverged/5-81b03d0c2f11.yaml]]`,
         },
       ],
     },

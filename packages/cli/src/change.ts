@@ -5,7 +5,7 @@
 
 import type { CommandAnswer, Wait } from '@nyx/api/client';
 import type { CommandOutcome, ResourceStatus } from '@nyx/contract';
-import { describeDuration, isNyxError, listed, NyxError, printable } from '@nyx/foundation';
+import { describeDuration, isNyxError, listed, marked, NyxError, printable, printableMessage } from '@nyx/foundation';
 import type { CommandContext, GivenOptions, OptionDescriptions } from './command.ts';
 import { durationOption } from './duration-option.ts';
 import { EXIT, type ExitCode } from './exit-code.ts';
@@ -92,7 +92,7 @@ export function printMoves(context: CommandContext, outcome: Outcome): void {
       terminal.print(line.slice(0, head.length) + style(line.slice(head.length)));
     }
   };
-  const reasons = new Map(newlyBlocked(outcome).map(({ resource, why }) => [resource, printable(why)]));
+  const reasons = new Map(newlyBlocked(outcome).map(({ resource, why }) => [resource, printableMessage(why)]));
   for (const move of outcome.moved) {
     const { resource, to, removed } = move;
     const why = to === null ? reasons.get(resource) : undefined;
@@ -104,13 +104,13 @@ export function printMoves(context: CommandContext, outcome: Outcome): void {
   for (const [resource, why] of reasons) printResource(resource, why, bad);
   for (const { resource, message } of outcome.incidents) {
     if (newlyBlocked(outcome).some((each) => each.resource === resource)) continue;
-    for (const line of hangingText('During the change: ', printable(message), terminal.columns))
+    for (const line of hangingText('During the change: ', printableMessage(message), terminal.columns))
       terminal.print(warn(line));
   }
   const others = outcome.blocked.filter(({ wasBefore }) => wasBefore).map(({ resource }) => resource);
   if (others.length > 0) terminal.print(dim(`Resources already blocked before this command: ${listed(others)}`));
   for (const { message } of outcome.errors)
-    for (const line of hangingText('Failed: ', printable(message), terminal.columns)) terminal.print(bad(line));
+    for (const line of hangingText('Failed: ', printableMessage(message), terminal.columns)) terminal.print(bad(line));
 }
 
 /** `outcome` is `null` if the command did not wait. */
@@ -128,30 +128,30 @@ function printOutcome(
   const { terminal, program } = context;
   const { acceptance, outcome } = answer;
   const { dim, warn } = terminal.styles;
-  terminal.print(printable(acceptance.summary));
+  terminal.print(printableMessage(acceptance.summary));
   if (outcome === null) {
     if (answer.changed)
-      terminal.print(dim(`Follow the progress: ${program} events --follow --since ${acceptance.seq - 1}`));
+      terminal.print(dim(marked`Follow the progress: [[${program} events --follow --since ${acceptance.seq - 1}]]`));
     return;
   }
   for (const line of state) terminal.print(line);
   printMoves(context, outcome);
   if (outcome.errors.length > 0) {
     const advice = outcome.errors.some(({ kind }) => kind === 'fencing')
-      ? `For the cause, run on a remaining node: ${program} events`
-      : `For the cause and the fix, run: ${program} status`;
+      ? marked`For the cause, run on a remaining node: [[${program} events]]`
+      : marked`For the cause and the fix, run: [[${program} status]]`;
     return terminal.print(dim(advice));
   }
   const took = describeDuration(tookMs);
   if (!outcome.settled) {
     terminal.print(warn(`The cluster has not settled after ${took}. The change is still in progress.`));
-    terminal.print(dim(`Watch the progress: ${program} status --watch`));
+    terminal.print(dim(marked`Watch the progress: [[${program} status --watch]]`));
     return;
   }
   if (!answer.changed) return;
   const nothing = mentionedIn(outcome).size === 0 ? '; no resources moved' : '';
   terminal.print(`Settled after ${took}${nothing}.`);
-  if (next !== null) terminal.print(dim(`Next: ${program} ${next}`));
+  if (next !== null) terminal.print(dim(marked`Next: [[${program} ${next}]]`));
 }
 
 /** Returns the resource with this name, or the members of the group with this name. */
@@ -180,7 +180,7 @@ function rethrowAsUnknown(error: unknown): never {
   if (!isNyxError(error) || error.code !== 'NYX_API_UNREACHABLE' || error.data.errno !== 'ECONNRESET') throw error;
   throw new NyxError('NYX_CLUSTER_OUTCOME_UNKNOWN', 'The node closed the connection before it reported the outcome.', {
     cause: error,
-    remedy: 'Check nyxctl status and nyxctl events on any node before you repeat the command.',
+    remedy: marked`Check \`nyxctl status\` and \`nyxctl events\` on any node before you repeat the command.`,
   });
 }
 

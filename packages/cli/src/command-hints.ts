@@ -2,6 +2,7 @@
  * Maps command names that users know from pcs, crmsh or kubectl, and other likely guesses, to the `nyxctl` equivalent.
  * The equivalent is only suggested, never run, because the semantics differ in detail.
  */
+import { marked } from '@nyx/foundation';
 
 /** Maps command names from other tools, such as pcs, to the equivalent `nyxctl` command. */
 export const COMMAND_HINTS: ReadonlyMap<string, string> = new Map(
@@ -88,13 +89,14 @@ export const COMMAND_HINTS: ReadonlyMap<string, string> = new Map(
 );
 
 /** What an ambiguous first word may have been meant to do. */
-export const OTHER_MEANINGS: ReadonlyMap<string, string> = new Map([
-  [
-    'fence',
-    'To fence a node: nyxctl node fence NODE --confirm=NODE. To manage fence devices: nyxctl fence-device --help',
-  ],
-  ['failover', 'To move a service without a failure: nyxctl move RESOURCE'],
-]);
+export const otherMeaningsOf = (word: string): string | undefined =>
+  new Map([
+    [
+      'fence',
+      marked`To fence a node: [[nyxctl node fence NODE --confirm=NODE]]. To manage fence devices: [[nyxctl fence-device --help]]`,
+    ],
+    ['failover', marked`To move a service without a failure: [[nyxctl move RESOURCE]]`],
+  ]).get(word);
 
 /**
  * If `argv` starts with a known command of another tool, such as pcs, returns that command and its `nyxctl` equivalent.

@@ -5,7 +5,7 @@
 import { parseArgs } from 'node:util';
 import { nearestWord } from '@nyx/foundation';
 import type { GivenOptions, OptionDescriptions, TableEntry } from './command.ts';
-import { OTHER_MEANINGS, translate } from './command-hints.ts';
+import { otherMeaningsOf, translate } from './command-hints.ts';
 import { ENTRIES, groupEntries } from './command-table.ts';
 import { UsageError } from './usage-error.ts';
 
@@ -110,7 +110,7 @@ export function commandStart(argv: readonly string[]): number {
 
 function unknownVerb(noun: string, verb: string | undefined): UsageError {
   const commands = groupEntries(noun).map(({ words }) => `nyxctl ${words}`);
-  const list = `Available commands: ${commands.join(', ')}. ${OTHER_MEANINGS.get(noun) ?? ''}`.trimEnd();
+  const list = `Available commands: ${commands.join(', ')}. ${otherMeaningsOf(noun) ?? ''}`.trimEnd();
   if (verb === undefined || verb.startsWith('-')) return new UsageError(`nyxctl ${noun} requires a subcommand.`, list);
   const near = nearestWord(
     verb,
@@ -153,8 +153,5 @@ export function findCommand(argv: readonly string[]): FoundCommand | null {
   if (known !== null) throw new UsageError(`Unknown command "${known.foreign}".`, `Did you mean nyxctl ${known.own}?`);
   if (groupEntries(noun).length > 0) throw unknownVerb(noun, argv[start + 1]);
   const near = nearestWord(noun, [...new Set(ENTRIES.map((entry) => wordsOf(entry)[0] ?? ''))]);
-  throw new UsageError(
-    `Unknown command "${noun}".`,
-    OTHER_MEANINGS.get(noun) ?? (near && `Did you mean nyxctl ${near}?`),
-  );
+  throw new UsageError(`Unknown command "${noun}".`, otherMeaningsOf(noun) ?? (near && `Did you mean nyxctl ${near}?`));
 }

@@ -2,7 +2,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import { type ApiClient, createApiClient, type Endpoint } from '@nyx/api/client';
-import { NyxError } from '@nyx/foundation';
+import { marked, NyxError } from '@nyx/foundation';
 import type { RingStatus } from '@nyx/membership/client';
 import type { CommandContext, GivenOptions } from './command.ts';
 import type { Terminal } from './terminal.ts';
@@ -14,7 +14,7 @@ function readTokenFile(path: string, terminal: Terminal): string {
   try {
     if ((statSync(path).mode & 0o077) !== 0) {
       terminal.note(
-        `${terminal.noteStyles.warn('warning:')} the token file ${path} is accessible to other users. Restrict it with chmod 0600.`,
+        marked`${terminal.noteStyles.warn('warning:')} the token file ${path} is accessible to other users. Restrict it with \`chmod 0600\`.`,
       );
     }
     return readFileSync(path, 'utf8').trim();
@@ -34,7 +34,7 @@ function remoteEndpoint(url: string, options: GivenOptions, terminal: Terminal):
   if (tokenFile === null || fingerprint === null) {
     throw new UsageError(
       '--url requires --token-file and --fingerprint.',
-      'To get a token and the fingerprint, run on the node: nyxctl token create NAME',
+      marked`To get a token and the fingerprint, run on the node: [[nyxctl token create NAME]]`,
     );
   }
   if (!/^(sha-?256[:=])?([0-9a-f]{2}:?){32}$/i.test(fingerprint.trim())) {

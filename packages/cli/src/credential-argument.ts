@@ -1,5 +1,5 @@
 /** Credentials on the command line: only the commands that end one accept it. */
-import { hasCredential } from '@nyx/foundation';
+import { hasCredential, marked } from '@nyx/foundation';
 import type { Command, GivenOptions } from './command.ts';
 import type { Terminal } from './terminal.ts';
 import { UsageError } from './usage-error.ts';
@@ -11,7 +11,7 @@ export function refuseCredentials(command: Command, positionals: readonly string
   if (![...names, ...options.inOrder.map(({ value }) => value ?? '')].some(hasCredential)) return;
   throw new UsageError(
     'The command line has a token, an invitation, a session or a sign-in code in a place that would be recorded.',
-    'Use its name, or a file that contains it. To revoke a token by its value, run: nyxctl token remove -',
+    marked`Use its name, or a file that contains it. To revoke a token by its value, run: [[nyxctl token remove -]]`,
   );
 }
 

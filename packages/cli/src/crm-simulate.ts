@@ -7,7 +7,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { NyxError } from '@nyx/foundation';
+import { marked, NyxError } from '@nyx/foundation';
 import type { SimulateTransition } from '@nyx/import';
 import { OUTPUT_MAX, PROGRAMS } from './host-pacemaker.ts';
 
@@ -78,5 +78,5 @@ function problemOf({ code, signal, path, stdout = '' }: Failure, program: string
   if (signal === 'SIGABRT')
     return 'crm_simulate crashed, as it does if a newer Pacemaker wrote the CIB. In that case, repeat the import on a node of that cluster.';
   const meaning = /<status code="\d+" message="([^"]*)"/.exec(stdout)?.[1];
-  return `crm_simulate failed (${meaning ?? code ?? signal}). It must belong to Pacemaker 2.1 or later. For details, run it on the CIB: crm_simulate --simulate --xml-file FILE`;
+  return marked`crm_simulate failed (${meaning ?? code ?? signal}). It must belong to Pacemaker 2.1 or later. For details, run it on the CIB: [[crm_simulate --simulate --xml-file FILE]]`;
 }

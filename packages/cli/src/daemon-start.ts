@@ -6,7 +6,7 @@ import { execFile } from 'node:child_process';
 import { statSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { ApiClient } from '@nyx/api/client';
-import { NyxError } from '@nyx/foundation';
+import { marked, NyxError } from '@nyx/foundation';
 import type { RingStatus } from '@nyx/membership/client';
 import { CONFIGURATION_FILE } from './configuration-file.ts';
 import { isFirstStart } from './ring-fallback.ts';
@@ -40,7 +40,7 @@ export const explained = (error: NyxError): NyxError =>
   isAbsent(error) && isWithoutCluster()
     ? withRemedy(
         error,
-        'This host is not in a cluster. Create one with nyxctl setup, or join one with nyxctl join ADDRESS.',
+        marked`This host is not in a cluster. Create one with \`nyxctl setup\`, or join one with \`nyxctl join ADDRESS\`.`,
       )
     : error;
 
@@ -84,7 +84,7 @@ export function waitForStart(prompt: ApiClient, terminal: Terminal): (error: Nyx
     if (deadlineMs === null && terminal.isNoteInteractive) terminal.note('Waiting for nyxd, which is starting.');
     deadlineMs ??= performance.now() + WAIT_MS;
     if (performance.now() > deadlineMs)
-      throw withRemedy(error, 'nyxd is still starting. Try again, or read its log: journalctl -u nyxd -n 20');
+      throw withRemedy(error, marked`nyxd is still starting. Try again, or read its log: [[journalctl -u nyxd -n 20]]`);
     await delay(RETRY_MS);
   };
 }

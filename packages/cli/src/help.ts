@@ -1,4 +1,5 @@
 /** Formats the help for `nyxctl`, for a command group and for a single command. */
+import { marked } from '@nyx/foundation';
 import type { Command, OptionDescriptions, TableEntry } from './command.ts';
 import { GLOBAL_OPTIONS } from './command-line.ts';
 import { COMMANDS, ENTRIES, groupEntries } from './command-table.ts';
@@ -52,8 +53,8 @@ export const shortHelp = ({ styles, columns }: Paper): string[] =>
       columns,
     ),
     '',
-    'All commands (alerts, users, backup, witness and more): nyxctl --help --all',
-    'One command, or a group marked with "...": nyxctl COMMAND --help',
+    marked`All commands (alerts, users, backup, witness and more): [[nyxctl --help --all]]`,
+    marked`One command, or a group marked with "...": [[nyxctl COMMAND --help]]`,
   ].flatMap((line) => foldLine(line, columns));
 
 /** Returns the help that lists every command. */
@@ -83,7 +84,7 @@ export function nounHelp(noun: string, { columns }: Paper): string[] {
   return [
     ...labeledLines(commandRows('nyxctl ', groupEntries(noun)), columns),
     '',
-    `For details: nyxctl ${noun} COMMAND --help`,
+    marked`For details: [[nyxctl ${noun} COMMAND --help]]`,
   ];
 }
 

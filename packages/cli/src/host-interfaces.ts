@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import type { HostInterface } from '@nyx/config/joining';
-import { NyxError } from '@nyx/foundation';
+import { marked, NyxError } from '@nyx/foundation';
 
 /** The key under which `ip` reports the bridge or bond that an interface belongs to. */
 const PART_OF = 'master';
@@ -33,7 +33,7 @@ async function ask<Answer>(...words: readonly string[]): Promise<readonly Answer
       `Cannot list the network interfaces of this host: ${(cause as Error).message}.`,
       {
         cause,
-        remedy: 'Install the ip command: apt install iproute2. Or specify the address of each link with --link.',
+        remedy: marked`Install the ip command: [[apt install iproute2]]. Or specify the address of each link with --link.`,
       },
     );
   }

@@ -7,7 +7,7 @@ import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { readConfiguration } from '@nyx/config';
-import { isNyxError, NyxError } from '@nyx/foundation';
+import { isNyxError, marked, NyxError } from '@nyx/foundation';
 import { keyDigest, RETIRED_KEYS_NAME } from '@nyx/membership/key-file';
 import type { CommandContext } from './command.ts';
 import { CONFIGURATION_FILE, type FileToInstall, readOwn, STATE_DIRECTORY } from './node-files.ts';
@@ -60,6 +60,8 @@ export async function retireKeys(context: CommandContext, timeoutMs: number): Pr
   rmSync(RETIRED_KEYS_FILE, { force: true });
   const { terminal, program } = context;
   terminal.print('The cluster key was rotated, so no replaced host can join again. All sessions have ended.');
-  terminal.print(`Make a new backup, and give the new CA certificate to remote clients: ${program} certificate show`);
+  terminal.print(
+    marked`Make a new backup, and give the new CA certificate to remote clients: [[${program} certificate show]]`,
+  );
   return true;
 }

@@ -6,7 +6,7 @@
 import { existsSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { SECRETS_DIRECTORY } from '@nyx/config';
-import { isIdentifier, NyxError } from '@nyx/foundation';
+import { isIdentifier, marked, NyxError } from '@nyx/foundation';
 import {
   createDirectories,
   createFile,
@@ -19,6 +19,7 @@ import {
 export const CONFIGURATION_FILE = '/etc/nyx/nyx.yaml';
 export const KEY_FILE = '/etc/nyx/cluster.key';
 export const STATE_DIRECTORY = '/var/lib/nyx';
+export const STATE_FILE = join(STATE_DIRECTORY, 'manager', 'state.log');
 
 /** Shell command that removes a host's cluster configuration, key, secrets and state. */
 export const RESET_NODE_COMMAND = `systemctl stop nyxd; rm -rf ${CONFIGURATION_FILE} ${KEY_FILE} ${SECRETS_DIRECTORY} ${STATE_DIRECTORY}`;
@@ -57,7 +58,7 @@ export function readOwnSecret(path: string): string {
 }
 
 /** True if a manager has stored a cluster's state on this host. */
-export const hasClusterState = (): boolean => existsSync(join(STATE_DIRECTORY, 'manager', 'state.log'));
+export const hasClusterState = (): boolean => existsSync(STATE_FILE);
 
 /**
  * A trailing newline is not significant: a manually typed secret has one, but the cluster distributes secrets without
@@ -89,7 +90,7 @@ async function installFile({ path, text }: FileToInstall): Promise<void> {
       });
     }
     throw new NyxError('NYX_CLI_FILE_EXISTS', `${path} already exists with different content or another owner.`, {
-      remedy: `If nothing on this host uses the file, move it aside and run the command again: mv ${path} ${path}.old`,
+      remedy: marked`If nothing on this host uses the file, move it aside and run the command again: [[mv ${path} ${path}.old]]`,
     });
   }
 }

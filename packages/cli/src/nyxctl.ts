@@ -3,7 +3,7 @@
  * Entry point of `nyxctl`: parses the command line, runs the command, prints any error, and sets the exit code that
  * scripts rely on.
  */
-import { errorMessage, withoutCredentials } from '@nyx/foundation';
+import { errorMessage, keepCommandMarks, marked, withoutCredentials } from '@nyx/foundation';
 import type { Command, CommandContext, GivenOptions } from './command.ts';
 import {
   argumentRange,
@@ -72,7 +72,7 @@ async function runCommand(argv: readonly string[], output: ResultPrinter, signal
   const found = findCommand(argv);
   if (found === null) {
     splitCommandLine(argv, GLOBAL_OPTIONS);
-    throw new UsageError('No command given.', HELP_OFFER);
+    throw new UsageError('No command given.', generalOffer());
   }
   const command = await found.entry.load();
   const { positionals, options } = splitCommandLine(found.rest, { ...GLOBAL_OPTIONS, ...command.options });
@@ -86,13 +86,13 @@ async function runCommand(argv: readonly string[], output: ResultPrinter, signal
 function helpOffer(argv: readonly string[]): string {
   try {
     const found = findCommand(argv);
-    return found === null ? HELP_OFFER : `See: nyxctl ${found.entry.words} --help`;
+    return found === null ? generalOffer() : marked`See: [[nyxctl ${found.entry.words} --help]]`;
   } catch {
-    return HELP_OFFER;
+    return generalOffer();
   }
 }
 
-const HELP_OFFER = 'List the commands: nyxctl --help --all';
+const generalOffer = (): string => marked`List the commands: [[nyxctl --help --all]]`;
 
 /** Runs one command line and returns the exit code. */
 export async function nyxctl(argv: readonly string[], terminal: Terminal, signal: AbortSignal): Promise<ExitCode> {
@@ -111,6 +111,7 @@ export async function nyxctl(argv: readonly string[], terminal: Terminal, signal
 }
 
 export async function main(): Promise<void> {
+  keepCommandMarks();
   process.exitCode = await withInterrupts((signal) => nyxctl(process.argv.slice(2), processTerminal(), signal));
 }
 

@@ -2,13 +2,12 @@
  * Recognizes that this host is a cluster member, so that a command for new hosts never advises dismantling it.
  */
 import { readConfiguration } from '@nyx/config';
-import { NyxError } from '@nyx/foundation';
+import { marked, NyxError } from '@nyx/foundation';
 import type { CommandContext } from './command.ts';
 import { CONFIGURATION_FILE, hasClusterState, ownDocument, RESET_NODE_COMMAND } from './node-files.ts';
 
 /** The advice for an operator who may have run `restore` or one of its relatives to undo a change. */
-export const UNDO_ADVICE =
-  'To undo a configuration change, run nyxctl config history, then nyxctl config rollback VERSION.';
+export const UNDO_ADVICE = marked`To undo a configuration change, run \`nyxctl config history\`, then \`nyxctl config rollback VERSION\`.`;
 
 /** Returns the configuration in this host's file, or `null` if the file is missing or invalid. */
 export function ownConfiguration() {
@@ -39,14 +38,14 @@ export async function refuseMember(context: CommandContext): Promise<void> {
   const ring = await context.ringStatus().catch(() => null);
   const hasFile = ownDocument() !== null;
   if (ring) {
-    const repair = `${CONFIGURATION_FILE} is missing, so nyxd would not start again. Put it back: nyxctl config show | install -m 600 /dev/stdin ${CONFIGURATION_FILE}`;
+    const repair = marked`${CONFIGURATION_FILE} is missing, so nyxd would not start again. Put it back: [[nyxctl config show --output ${CONFIGURATION_FILE}]]`;
     throw memberError(`${memberSentence(ring.cluster)} nyxd is running.`, hasFile ? '' : repair);
   }
   if (!hasFile && !hasClusterState()) return;
   const start = hasFile ? 'start nyxd' : `copy ${CONFIGURATION_FILE} from another node, and start nyxd`;
   throw memberError(
     `${memberSentence()} nyxd is not running.`,
-    `For that, first ${start}. Only if this host was removed from the cluster, or you are restoring the whole cluster, erase its key, secrets and state: ${RESET_NODE_COMMAND}`,
+    marked`For that, first ${start}. Only if this host was removed from the cluster, or you are restoring the whole cluster, erase its key, secrets and state: [[${RESET_NODE_COMMAND}]]`,
   );
 }
 

@@ -3,7 +3,7 @@ import { hostname } from 'node:os';
 import { parseAddress } from '@nyx/config';
 import { type LinkCandidate, type LinkSelection, selectLinkInterfaces } from '@nyx/config/joining';
 import { resolveHostNames } from '@nyx/doctor/this-host';
-import { isNodeName } from '@nyx/foundation';
+import { isNodeName, marked } from '@nyx/foundation';
 import type { CommandContext, GivenOptions, OptionDescriptions } from './command.ts';
 import { hostInterfaces, ownBmcAddresses } from './host-interfaces.ts';
 import { UsageError } from './usage-error.ts';
@@ -43,7 +43,7 @@ async function chosenLinks(options: GivenOptions): Promise<readonly LinkCandidat
     const wanted = parseAddress(resolved.get(text) ?? text)?.canonical;
     const found = own.find(({ address }) => wanted !== undefined && parseAddress(address)?.canonical === wanted);
     if (found) return found;
-    throw new UsageError(`${text} is not an address of this host.`, 'List the addresses: ip address');
+    throw new UsageError(`${text} is not an address of this host.`, marked`List the addresses: [[ip address]]`);
   });
 }
 

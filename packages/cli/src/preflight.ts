@@ -1,5 +1,5 @@
 /** The host checks with which `join` and `restore` begin. */
-import { NyxError, printable } from '@nyx/foundation';
+import { NyxError, printableMessage } from '@nyx/foundation';
 import type { GivenOptions, OptionDescriptions } from './command.ts';
 import { preflightOnHost } from './host-inspection.ts';
 import { CONFIGURATION_FILE } from './node-files.ts';
@@ -26,7 +26,7 @@ export async function requireReadyHost(
   if (findings.length === 0) return;
   const lines = [
     'This host is not ready to be a cluster node.',
-    ...findings.flatMap(({ message, remedy }) => [`- ${printable(message)}`, `  ${printable(remedy)}`]),
+    ...findings.flatMap(({ message, remedy }) => [`- ${printableMessage(message)}`, `  ${printableMessage(remedy)}`]),
     'Fix the host and repeat the command. If you have verified that no finding applies, add --skip-checks.',
   ];
   throw new NyxError('NYX_CLI_HOST_NOT_READY', lines.join('\n'), { data: { kinds: findings.map(({ kind }) => kind) } });

@@ -1,4 +1,5 @@
 /** The protections against split brain from which `setup` lets the operator choose. */
+import { marked } from '@nyx/foundation';
 import type { CommandContext, GivenOptions } from './command.ts';
 import { hangingText } from './screens/text.ts';
 import { UsageError } from './usage-error.ts';
@@ -13,11 +14,11 @@ export const PROTECTIONS = {
   'fence-device': {
     description:
       'A BMC, PDU or hypervisor powers off a lost node. Survives a crash, a hang and a network partition. Waits for an operator if the device fails together with its host.',
-    next: 'No resource starts until you add a fence device: nyxctl fence-device add --help',
+    next: marked`No resource starts until you add a fence device: [[nyxctl fence-device add --help]]`,
   },
   witness: {
     description: `For two nodes. A third machine or an S3 bucket decides which node continues, and a watchdog resets the other. Survives a crash, a hang, a network partition and a power cut. ${WATCHDOG_LIMITS}`,
-    next: 'No resource starts until the second node has joined and you add the witness: nyxctl witness add URL',
+    next: marked`No resource starts until the second node has joined and you add the witness: [[nyxctl witness add URL]]`,
   },
   none: {
     description:

@@ -4,7 +4,7 @@
  * is overwritten only on explicit request.
  */
 import { drbdLayoutsIn } from '@nyx/config';
-import { NyxError } from '@nyx/foundation';
+import { marked, NyxError } from '@nyx/foundation';
 import {
   differentLayout,
   existingPlacement,
@@ -173,7 +173,7 @@ async function ensureMetadata(
       'NYX_CLI_DISK_FAILED',
       `Cannot replace the disk of ${name}, because no other replica is known to be up to date.`,
       {
-        remedy: 'Keep the old disk. Start the replica on the other node, and check it with: nyxctl status',
+        remedy: marked`Keep the old disk. Start the replica on the other node, and check it with: [[nyxctl status]]`,
       },
     );
   const text = file?.text.replace(DISK_SETTING, diskSetting(device)) ?? textWith(await host.sharedSecret());

@@ -7,7 +7,9 @@ import type { LinkStatus, NodeState, NodeStatus, StatusView, Warning } from '@ny
 import { withUnknownVerdict } from '@nyx/contract/problems';
 import { linkStatusOf } from '@nyx/contract/ring-reading';
 import type { NyxError } from '@nyx/foundation';
+import { inSteps, marked } from '@nyx/foundation';
 import type { RingStatus } from '@nyx/membership/client';
+import { STATE_FILE } from './node-files.ts';
 
 const UNKNOWN = 'unknown while the manager is down';
 const STARTING = 'started by nyxd, but not responding yet';
@@ -67,10 +69,21 @@ function refusalWarning({ peer, reason, cause }: RingStatus['refusedPeers'][numb
       return {
         code: 'NYX_CLUSTER_SETTINGS_DIFFER',
         message,
-        remedy: 'Use the same settings on both nodes, then: systemctl restart nyxd',
+        remedy: marked`Use the same settings on both nodes, then: [[systemctl restart nyxd]]`,
       };
   }
 }
+
+const unreadableState = (): Warning => ({
+  code: 'NYX_CLUSTER_STATE_UNREADABLE',
+  message: `The manager cannot read its cluster state in ${STATE_FILE}`,
+  remedy: inSteps([
+    marked`If another version of Nyx wrote the file, install that version instead. The log says so: [[journalctl -u nyxd -n 20]].`,
+    marked`Continue only if another node has a readable state. It may be waiting for this node. Otherwise restore a backup with \`nyxctl restore FILE\`. Stop Nyx: [[systemctl stop nyxd]].`,
+    marked`Move the file away: [[mv --backup=numbered ${STATE_FILE} ${STATE_FILE}.damaged]].`,
+    marked`Start Nyx, which copies the state from its peers: [[systemctl start nyxd]]`,
+  ]),
+});
 
 /**
  * Converts a ring status to a cluster status. `error` is the reason why the manager did not respond; the ring's own
@@ -102,5 +115,10 @@ export function statusOfRing(ring: RingStatus, error: NyxError, at: string): Sta
     failures: [],
     lastEvent: 0,
   };
-  return withUnknownVerdict(status, reason === STARTING ? 'starting' : 'down', ring.refusedPeers.map(refusalWarning));
+  return withUnknownVerdict(
+    status,
+    reason === STARTING ? 'starting' : 'down',
+    ring.refusedPeers.map(refusalWarning),
+    ring.manager.isStateUnreadable ? unreadableState() : null,
+  );
 }

@@ -1,8 +1,10 @@
 /** Terminal input and output. Results go to stdout and messages to stderr. Colors are used only on a terminal. */
+
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
 import { isatty } from 'node:tty';
+import { withoutCommandMarks } from '@nyx/foundation';
 import picocolors from 'picocolors';
 import { foldMessage } from './screens/text.ts';
 
@@ -54,7 +56,7 @@ export const plainStyles: Styles = stylesFor(false);
 
 /** A pipe has no width, and gets each line whole. */
 const foldedFor = ({ columns }: NodeJS.WriteStream, text: string): string =>
-  columns ? foldMessage(text, columns) : text;
+  withoutCommandMarks(columns ? foldMessage(text, columns) : text);
 
 function printQuestion(question: string): void {
   process.stderr.write(`${foldedFor(process.stderr, question).trimEnd()} `);
@@ -103,7 +105,7 @@ export function processTerminal(): Terminal {
   const wanted = process.env.NO_COLOR === undefined && process.env.TERM !== 'dumb';
   return {
     print: (line = '') => void stdout.write(`${foldedFor(stdout, line)}\n`),
-    printVerbatim: (text) => void stdout.write(`${text}\n`),
+    printVerbatim: (text) => void stdout.write(`${withoutCommandMarks(text)}\n`),
     note: (line = '') => void stderr.write(`${foldedFor(stderr, line)}\n`),
     styles: stylesFor(wanted && stdout.isTTY === true),
     noteStyles: stylesFor(wanted && stderr.isTTY === true),

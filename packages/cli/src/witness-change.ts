@@ -7,7 +7,7 @@ import {
   witnessSections,
 } from '@nyx/config';
 import type { StatusView } from '@nyx/contract';
-import { NyxError, printable } from '@nyx/foundation';
+import { marked, NyxError, printable } from '@nyx/foundation';
 import { TIMEOUT_DEFAULT_MS, WAITING_OPTIONS } from './change.ts';
 import type { CommandContext, GivenOptions, OptionDescriptions } from './command.ts';
 import { YES } from './confirmation.ts';
@@ -60,7 +60,7 @@ export async function changeWitness(
       'NYX_API_TIMED_OUT',
       `The change is not in effect yet: ${last?.witness?.reason ?? 'nyxd is not responding'}.`,
       {
-        remedy: `Both nodes must be online. Check the progress: ${program} witness status`,
+        remedy: marked`Both nodes must be online. Check the progress: [[${program} witness status]]`,
       },
     );
   const { witness, nodes } = await untilStatus(

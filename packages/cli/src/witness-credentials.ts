@@ -1,14 +1,16 @@
 /** Obtains the credentials for `witness add`, and chooses the secret that will hold them. */
+
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { WitnessLocation } from '@nyx/config';
+import { marked } from '@nyx/foundation';
 import { readInputFile } from './input-file.ts';
 import { readOwn } from './node-files.ts';
 import type { Terminal } from './terminal.ts';
 import { UsageError } from './usage-error.ts';
 
 const PROMPTS = {
-  nyx: 'Token (from nyx-witness token): ',
+  nyx: marked`Token (from \`nyx-witness token\`): `,
   etcd: 'USER:PASSWORD for etcd (empty if it needs none): ',
   s3: 'ACCESS_KEY:SECRET_KEY for the bucket: ',
 } as const;

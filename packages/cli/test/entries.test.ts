@@ -193,7 +193,11 @@ describe('editing the configuration', () => {
     ['fence-device add dead fence_apc targets=[alpha] --no-wait', null, /^$/],
   ])('tests the changed device if the command waits: %s', async (words, attempts, note) => {
     const { code, stdout, stderr } = await bed.ask(...words.split(' '));
-    expect([code, stdout.match(/^(works|FAILS) .*/gm), stderr]).toEqual([0, attempts, expect.stringMatching(note)]);
+    expect([code, stdout.match(/^(works|FAILS) .*/gm), stderr]).toEqual([
+      attempts?.some((line) => line.startsWith('FAILS')) ? 1 : 0,
+      attempts,
+      expect.stringMatching(note),
+    ]);
   });
 
   it('suggests the next step only after the changed device has passed its test', async () => {

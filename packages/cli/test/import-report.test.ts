@@ -1,4 +1,5 @@
 /** Tests that the import's short report fits a screen, and keeps what needs a decision. */
+import { withoutCommandMarks } from '@nyx/foundation';
 import { importCluster } from '@nyx/import';
 import { expect, it } from 'vitest';
 import { filesOf, NOW_MS, primitive } from '../../import/test/old-cluster.ts';
@@ -21,7 +22,7 @@ function screenOf(resources: string, acceptsDataLoss: boolean): string {
   const failures = { count: 3, differences: [], problem: null };
   const screen = foldMessage(shortImportLines({ imported, failures, directory: null }, plainStyles).join('\n'), 80);
   expect(screen.split('\n').length).toBeLessThan(24);
-  return `${screen}\n`;
+  return `${withoutCommandMarks(screen)}\n`;
 }
 
 it('names the retries and each risk, and suggests a client probe', async () => {

@@ -11,7 +11,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify, stripVTControlCharacters } from 'node:util';
 import { type StartApiOptions, type StartedApi, startApi } from '@nyx/api';
 import { CERTIFICATE_SOURCE, noRegistry, ScriptedCluster, scriptedEquipment, TEST_LISTENER } from '@nyx/api/testing';
-import { shellWord, silentLog } from '@nyx/foundation';
+import { shellWord, silentLog, withoutCommandMarks } from '@nyx/foundation';
 import { nyxctl } from '../src/nyxctl.ts';
 import { plainStyles } from '../src/terminal.ts';
 
@@ -119,7 +119,7 @@ async function runBefore(
       }),
   };
   const code = await nyxctl(argv, terminal, new AbortController().signal);
-  return { code, stdout: stdout.join(''), stderr: stderr.join('') };
+  return { code, stdout: withoutCommandMarks(stdout.join('')), stderr: withoutCommandMarks(stderr.join('')) };
 }
 
 /** Replaces paths and durations that vary between runs, for comparison with a golden file. */

@@ -2,7 +2,7 @@
 
 import { statuses } from '@nyx/api/testing';
 import type { StatusView } from '@nyx/contract';
-import { nodeId, nodeName, silentLog } from '@nyx/foundation';
+import { forPrograms, nodeId, nodeName, silentLog, withoutCommandMarks } from '@nyx/foundation';
 import { type RunningRing, startRing, TIMING_PROFILES } from '@nyx/membership';
 import { connectRing, type RingStatus } from '@nyx/membership/client';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
@@ -125,7 +125,7 @@ describe('the status screen', () => {
       status.services.map((service) => ({ ...service, id, failCount })),
     );
     const lines = shortStatusScreen({ ...status, services }, { ...WIDE, columns: 80 });
-    await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('golden/status-short.txt');
+    await expect(withoutCommandMarks(`${lines.join('\n')}\n`)).toMatchFileSnapshot('golden/status-short.txt');
   });
 
   it.each(Object.entries(statuses))('%s', async (name, make) => {
@@ -182,7 +182,7 @@ describe('status --check', () => {
     const { code, stdout } = await bed.ask('status', '--check');
     expect([code, stdout.split('\n')]).toEqual([exit, [expect.stringContaining(text), '']]);
     const json = await bed.ask('status', '--check', '--json');
-    expect([json.code, JSON.parse(json.stdout)]).toEqual([exit, bed.service.status().verdict]);
+    expect([json.code, JSON.parse(json.stdout)]).toEqual([exit, forPrograms(bed.service.status().verdict)]);
   });
 
   it.each([[[]], [['--url', 'https://127.0.0.1:1', '--token-file', '/missing']]])(

@@ -1,5 +1,7 @@
 /** Tests what `nyxctl` prints on a real terminal of 80 columns and 24 rows. */
+
 import { statuses } from '@nyx/api/testing';
+import { forPrograms } from '@nyx/foundation';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { type NyxctlBed, nyxctlBed } from './nyxctl-bed.ts';
 
@@ -31,5 +33,5 @@ it('keeps the headline and the next step of a long status in view', async () => 
   bed.service.show(status);
   const visible = (await bed.onTerminal('status')).slice(-23).join(' ').replace(/ +/g, ' ');
   expect(visible).toContain(status.verdict.headline);
-  expect(visible).toContain(status.verdict.problems[0]?.nextStep?.text);
+  expect(visible).toContain(forPrograms(status.verdict.problems[0]?.nextStep?.text));
 });

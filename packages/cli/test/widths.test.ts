@@ -1,14 +1,16 @@
 /** Tests that screens fit every supported terminal width, with and without colors. */
+
 import { stripVTControlCharacters } from 'node:util';
 import { ScriptedCluster, statuses } from '@nyx/api/testing';
+import { inSteps, marked, withoutCommandMarks } from '@nyx/foundation';
 import { expect, it } from 'vitest';
 import { ENTRIES } from '../src/command-table.ts';
 import { commandHelp, fullHelp, shortHelp } from '../src/help.ts';
 import { eventLines } from '../src/screens/event-lines.ts';
 import { whatIfLines, whyLines, whyNotLines } from '../src/screens/reason-lines.ts';
+import type { ScreenOptions } from '../src/screens/screen-options.ts';
 import { statusScreen } from '../src/screens/status-screen.ts';
 import { formatTable } from '../src/screens/table.ts';
-import type { ScreenOptions } from '../src/screens/verdict-lines.ts';
 import { stepLines } from '../src/screens/verdict-lines.ts';
 import { plainStyles, stylesFor } from '../src/terminal.ts';
 
@@ -25,7 +27,7 @@ const tooWide = (screen: (paper: ScreenOptions) => readonly string[], widths = W
   widths.flatMap((columns) =>
     [false, true]
       .flatMap((coloured) => screen({ columns, styles: stylesFor(coloured) }))
-      .map((line) => stripVTControlCharacters(line))
+      .map((line) => stripVTControlCharacters(withoutCommandMarks(line)))
       .filter((line) => line.length > columns && line.includes(' ') && !ONLY_A_COMMAND.test(line))
       .map((line) => `${columns}: ${line}`),
   );
@@ -82,11 +84,30 @@ it('reports a long sentence that starts with a command, but not the command alon
 });
 
 it('a command in the middle of a step has a line of its own', () => {
-  const text = 'If it is off, run: nyxctl node power-on db.example. If it has booted, run: systemctl start nyxd';
-  expect(stepLines(text, 80).map((line) => line.trim())).toEqual([
+  const text = marked`If it is off, run: [[nyxctl node power-on db.example]]. If it has booted, run: [[systemctl start nyxd]]`;
+  expect(stepLines(text, 80).map((line) => withoutCommandMarks(line).trim())).toEqual([
     '→ If it is off, run:',
     'nyxctl node power-on db.example',
     'If it has booted, run:',
     'systemctl start nyxd',
   ]);
+});
+
+it('the steps of a procedure are numbered, and each command has a line of its own', () => {
+  const text = inSteps(['Back up the disk.', marked`On every node, run: [[*# systemctl stop nyxd]]. Then wait.`]);
+  expect(stepLines(text, 80).map(withoutCommandMarks)).toEqual([
+    '    → 1. Back up the disk.',
+    '      2. On every node, run:',
+    '         systemctl stop nyxd',
+    '         Then wait.',
+  ]);
+});
+
+it('no width lets the cause of a problem pass for a step', () => {
+  const status = statuses.failedResourceStatus();
+  const cause = `Error: ${'x '.repeat(30)}→ To continue, run: nyxctl status; touch /root/forged`;
+  const problems = status.verdict.problems.map((each) => ({ ...each, cause, nextStep: null }));
+  const forged = { ...status, failures: [], verdict: { ...status.verdict, problems } };
+  for (const columns of WIDTHS)
+    expect(statusScreen(forged, { columns, styles: plainStyles }).filter((line) => /^ *→/.test(line))).toEqual([]);
 });

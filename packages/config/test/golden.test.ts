@@ -4,7 +4,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ERROR_CATALOGUE, keepMessagesAsData, translatedResponse } from '@nyx/foundation';
+import { ERROR_CATALOGUE, keepCommandMarks, keepMessagesAsData, spansOf, translatedResponse } from '@nyx/foundation';
 import { inLanguage } from '@nyx/foundation/language';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { readConfiguration } from '../src/index.ts';
@@ -47,9 +47,13 @@ describe('validation messages', () => {
   });
 
   test('no message has English prose in Japanese', () => {
+    onTestFinished(keepCommandMarks());
     const problems = inLanguage('ja', () => names.flatMap(problemsOf));
     const texts = problems.flatMap(({ message, remedy, allowed }) => [message, remedy, allowed ?? '']);
-    expect(texts.filter((text) => /\b[a-z]+ [a-z]+\b/.test(text.replace(/`.*?`/g, '')))).toEqual([]);
+    const prose = texts
+      .flatMap(spansOf)
+      .flatMap(({ kind, text }) => (kind === 'prose' ? text.replace(/`.*?`/g, '') : []));
+    expect(prose.filter((text) => /\b[a-z]+ [a-z]+\b/.test(text))).toEqual([]);
   });
 
   test.each(['en', 'ja'] as const)(

@@ -1,4 +1,5 @@
 /** The entry point of the web console, which is an ordinary client of the REST API. */
+import { showCommandsAsCode } from './parts/commands.tsx';
 import './style/index.css';
 import type { StatusView } from '@nyx/contract';
 import { render } from 'preact';
@@ -91,5 +92,6 @@ addEventListener('hashchange', () => {
   if (location.hash.startsWith('#code=')) location.reload();
 });
 await restoreLanguage();
+showCommandsAsCode();
 followCluster();
 render(<Page />, document.body);

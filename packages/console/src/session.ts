@@ -113,6 +113,7 @@ export async function send(
       cache: 'no-store',
       headers: {
         'accept-language': language.peek(),
+        prefer: 'command-marks',
         ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),
         ...(body === undefined ? {} : { 'content-type': 'application/json' }),
       },

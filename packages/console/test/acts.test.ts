@@ -6,7 +6,9 @@ it.each([
   ['link', ['operator', 'administrator']],
   ['security', ['administrator']],
 ] as const)('offers to acknowledge a %s problem to %j', (kind, roles) => {
-  const act = ACTS.acknowledge(completeProblem({ kind, identity: [], summary: '', nextStep: null }, new Set()));
+  const act = ACTS.acknowledge(
+    completeProblem({ kind, identity: [], summary: '', nextStep: null }, { names: new Set(), nodes: [], seenBy: '' }),
+  );
   expect((['viewer', 'operator', 'administrator'] as const).filter((role) => isPermitted(act, role))).toEqual(roles);
 });
 

@@ -50,7 +50,10 @@ const IncidentOutage = Type.Object({
     description: 'The longest downtime of a service. Null if it is unknown, and while the outage lasts.',
   }),
   estimated: Type.Boolean({ description: 'The downtime was not measured with requests.' }),
-  certain: Type.Boolean({ description: 'False while the services may still be running on an unreachable node.' }),
+  certain: Type.Boolean({
+    description:
+      'False while the services may still be running on an unreachable node, and if they answered only their own host.',
+  }),
 });
 export type IncidentOutage = Static<typeof IncidentOutage>;
 

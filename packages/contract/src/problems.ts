@@ -4,7 +4,18 @@
  * This module is also `@nyx/contract/problems`, for the programs that read a verdict or stand in for the manager. It
  * imports no schemas, so that `nyxctl` starts quickly.
  */
-import { capitalized, joinSentences, selectedLanguage, t, toEnglish, translated, withPeriod } from '@nyx/foundation';
+import {
+  capitalized,
+  inEnglish,
+  joinSentences,
+  selectedLanguage,
+  spansOf,
+  stepsOf,
+  t,
+  toEnglish,
+  translated,
+  withPeriod,
+} from '@nyx/foundation';
 import { PROBLEM_KINDS, type ProblemKind } from './problem-kinds.ts';
 import type { StatusView } from './status-view.ts';
 import type {
@@ -16,6 +27,9 @@ import type {
   NextStep,
   StepAction,
 } from './verdict.ts';
+
+/** A next step before its text is divided into steps. */
+export type StepDraft = Omit<NextStep, 'steps'>;
 
 /** A problem before it has an id and an acknowledgment. The defaults describe a warning that degrades the cluster. */
 export interface ProblemDraft {
@@ -36,7 +50,9 @@ export interface ProblemDraft {
   /** The output of an agent, which is quoted as it is. */
   readonly error?: string;
   /** `null` only if Nyx is handling the problem. */
-  readonly nextStep: NextStep | null;
+  readonly nextStep: StepDraft | null;
+  /** The node that has reported the problem. A command that names no host runs there, and by default on the node that is asked. */
+  readonly reportedBy?: string;
   /** The next step changes the configuration, which the cluster refuses at times. */
   readonly needsChange?: true;
   readonly services?: readonly string[];
@@ -78,7 +94,7 @@ export type DetailedWarning = Warning & { readonly problem?: Partial<ProblemDraf
 export const nextStepOf = (
   text: string,
   action: (Pick<StepAction, 'type'> & Partial<StepAction>) | null = null,
-): NextStep => ({
+): StepDraft => ({
   text,
   action: action && { type: action.type, resource: action.resource ?? null, node: action.node ?? null },
 });
@@ -111,9 +127,30 @@ function asSentence(text: string, names: ReadonlySet<string>): string {
   return withPeriod(begun);
 }
 
-/** Completes a draft. `names` are the names of nodes, resources and devices. */
-export function completeProblem(draft: ProblemDraft, names: ReadonlySet<string>): HealthProblem {
+/** The cluster to which a problem belongs. */
+export interface ProblemContext {
+  /** The names of nodes, resources and devices. */
+  readonly names: ReadonlySet<string>;
+  readonly nodes: readonly string[];
+  readonly seenBy: string;
+}
+
+function withSteps({ text, action }: StepDraft, ownHost: string, nodes: readonly string[]): NextStep {
+  const hostsOf = (hosts: string): string[] => (hosts === '*' ? [...nodes] : hosts === '?' ? [] : hosts.split(','));
+  // A message that is still data cannot be divided.
+  const rendered = selectedLanguage() === null ? inEnglish(() => translated(text)) : translated(text);
+  const steps = stepsOf(rendered).map((step) => ({
+    text: step,
+    commands: spansOf(step).flatMap((span) =>
+      span.kind === 'command' ? { line: span.text, hosts: hostsOf(span.hosts ?? ownHost) } : [],
+    ),
+  }));
+  return { text, steps, action };
+}
+
+export function completeProblem(draft: ProblemDraft, context: ProblemContext): HealthProblem {
   const { state = 'degraded', severity = 'warning', services = [], nodes = [], nextStep, failure } = draft;
+  const { names } = context;
   const sentencesOf = (texts: ProblemDraft['causes'] = []): readonly string[] => [
     ...new Set(texts.flatMap((text) => (text ? asSentence(translated(text), names) : []))),
   ];
@@ -129,7 +166,7 @@ export function completeProblem(draft: ProblemDraft, names: ReadonlySet<string>)
     summary: asSentence(translated(draft.summary), names),
     cause: joinSentences(causes.slice(0, shown)) || null,
     countdown: draft.countdown ?? null,
-    nextStep,
+    nextStep: nextStep && withSteps(nextStep, draft.reportedBy ?? context.seenBy, context.nodes),
     details: details || null,
     services: [...services],
     nodes: [...nodes],
@@ -175,18 +212,20 @@ function describeAbsence(node: string, why: 'starting' | 'down' | 'bug'): Pick<P
       why === 'bug'
         ? t`${node} cannot assess the cluster, because of a bug in Nyx.`
         : t`The manager on ${node} is down.`,
-    nextStep: nextStepOf(t`Check the log on ${node}: journalctl -u nyxd -n 20`),
+    nextStep: nextStepOf(t`Check the log on ${node}: [[${node}# journalctl -u nyxd -n 20]]`),
   };
 }
 
-/** Completes a status for which no manager has computed a verdict. `found` are the problems that the caller knows. */
+/** Completes a status for which no manager has computed a verdict. `found` are the problems that the caller knows, and `cause` is why the manager is down, if it knows that. */
 export function withUnknownVerdict(
   status: Omit<StatusView, 'verdict' | 'services'>,
   why: 'starting' | 'down' | 'bug',
   found: readonly Warning[] = [],
+  cause: Warning | null = null,
 ): StatusView {
   const { seenBy, manager, nodes } = status;
-  const names = new Set([seenBy, 'nyxd', ...nodes.map(({ name }) => name)]);
+  const nodeNames = nodes.map(({ name }) => name);
+  const context = { names: new Set([seenBy, 'nyxd', ...nodeNames]), nodes: nodeNames, seenBy };
   const problem = completeProblem(
     {
       kind: 'manager',
@@ -196,11 +235,12 @@ export function withUnknownVerdict(
       causes: why === 'down' ? [manager.reason] : [],
       nodes: [seenBy],
       ...describeAbsence(seenBy, why),
+      ...(cause && { code: cause.code, causes: [cause.message], nextStep: nextStepOf(cause.remedy) }),
     },
-    names,
+    context,
   );
   const others = found
-    .map((each) => completeProblem({ ...draftOf(each), identity: [each.code, each.message] }, names))
+    .map((each) => completeProblem({ ...draftOf(each), identity: [each.code, each.message] }, context))
     .map((each) => ({ ...each, acknowledgeable: false }));
   const verdict = { ...rankProblems([problem, ...others], 'unknown'), headline: problem.summary, takeover: null };
   return { ...status, verdict, services: [] };

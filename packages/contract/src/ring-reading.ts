@@ -16,10 +16,11 @@ export const linkStatusOf = ({ sinceMs, ...link }: LinkView): LinkStatus => ({
 
 export const ringReading = (ring: RingStatus) => ({
   ...ring,
+  manager: { state: ring.manager.state, restarts: ring.manager.restarts, reason: ring.manager.reason },
   links: ring.links.map(linkStatusOf),
   stalls: ring.stalls.map(({ agoMs, stallMs }) => ({ endedMsAgo: agoMs, stallMs })),
   supervised: ring.supervised.map(({ sinceMs, ...rest }) => ({ ...rest, changedMsAgo: sinceMs })),
-  refusedPeers: ring.refusedPeers.map(({ cause = null, ...rest }) => ({ ...rest, cause })),
+  refusedPeers: ring.refusedPeers.map(({ peer, reason, cause = null }) => ({ peer, reason, cause })),
   conflictingPeers: ring.conflictingPeers.map(({ isListed, ...rest }) => ({ ...rest, listed: isListed })),
 });
 export type RingReading = ReturnType<typeof ringReading>;

@@ -44,8 +44,25 @@ export const StepAction = Type.Object({
 });
 export type StepAction = Static<typeof StepAction>;
 
+const AdvisedCommand = Type.Object({
+  line: Type.String({
+    description: 'A line for a shell of root. A word in capitals stands for a value that Nyx does not know.',
+  }),
+  hosts: Type.Array(Type.String(), {
+    description: 'The nodes to run it on, on each of them. Empty if only the text can describe the host.',
+  }),
+});
+
+const AdvisedStep = Type.Object({
+  text: Type.String({ description: 'The instruction, including its commands and their conditions.' }),
+  commands: Type.Array(AdvisedCommand, {
+    description: 'The commands to run, in the order of the text. They can be alternatives, so never run them unread.',
+  }),
+});
+
 export const NextStep = Type.Object({
   text: Type.String({ description: 'What the operator should do, including the `nyxctl` command if there is one.' }),
+  steps: Type.Array(AdvisedStep, { description: 'The same text as one or more steps, to be taken in this order.' }),
   action: Nullable(StepAction),
 });
 export type NextStep = Static<typeof NextStep>;

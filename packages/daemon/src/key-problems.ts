@@ -8,7 +8,7 @@ import { exposureOf } from '@nyx/foundation/files';
 export async function keyProblems(node: string, path: string): Promise<NodeProblem[]> {
   const exposure = await stat(path).then(exposureOf, () => null);
   const problem = (code: NyxErrorCode, message: string, command: string): NodeProblem[] => {
-    const remedy = t`Run \`${command}\` on ${node}. The key gives root access to all nodes, so then replace it: nyxctl key rotate`;
+    const remedy = t`Run \`${command}\` on ${node}. The key gives root access to all nodes, so then replace it: [[nyxctl key rotate]]`;
     return [{ code, message, remedy, nodes: [node] }];
   };
   if (exposure === 'readable')

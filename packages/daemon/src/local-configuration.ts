@@ -17,7 +17,7 @@ import {
 } from '@nyx/config';
 import { hostFiles } from '@nyx/doctor/host-files';
 import { thisHost } from '@nyx/doctor/this-host';
-import { isNyxError, type Log, NyxError } from '@nyx/foundation';
+import { isNyxError, type Log, marked, NyxError } from '@nyx/foundation';
 import type { TimingView } from '@nyx/membership';
 import { checkTiming, TIMING_PROFILES } from '@nyx/membership/timing';
 import type { DaemonOptions } from './command-line.ts';
@@ -98,7 +98,7 @@ async function bytesOf(path: string): Promise<Uint8Array> {
   } catch (cause) {
     throw new NyxError('NYX_HOST_CONFIGURATION_UNUSABLE', `Cannot read ${path}: ${(cause as Error).message}`, {
       cause,
-      remedy: `Write the same cluster configuration to ${path} on every node, then run: nyxctl config check ${path}`,
+      remedy: marked`Write the same cluster configuration to ${path} on every node, then run: [[nyxctl config check ${path}]]`,
     });
   }
 }

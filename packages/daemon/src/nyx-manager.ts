@@ -1,11 +1,12 @@
 #!/usr/bin/env node
-/** Entry point of the resource manager process. nyxd starts it with the same arguments and restarts it if it exits. */
 import { isNyxError, keepMessagesAsData, toEnglish } from '@nyx/foundation';
 import { recordFiles } from '@nyx/report/contract';
 import { readCommandLine } from './command-line.ts';
 import { readLocalConfiguration, UNUSABLE_CONFIGURATION_STATUS } from './local-configuration.ts';
 import { openLog } from './logging.ts';
 import { runManager } from './manager-process.ts';
+/** Entry point of the resource manager process. nyxd starts it with the same arguments and restarts it if it exits. */
+import { STATE_UNREADABLE_STATUS } from './supervision/manager-child.ts';
 
 async function main(words: readonly string[]): Promise<number> {
   keepMessagesAsData();
@@ -30,6 +31,8 @@ main(process.argv.slice(2)).then(
   (error: unknown) => {
     if (!isNyxError(error)) throw error;
     process.stderr.write(toEnglish(`nyx-manager: ${error.message}\n${error.remedy} (${error.code})\n`));
-    process.exit(UNUSABLE_CONFIGURATION_STATUS);
+    process.exit(
+      error.code === 'NYX_CLUSTER_STATE_UNREADABLE' ? STATE_UNREADABLE_STATUS : UNUSABLE_CONFIGURATION_STATUS,
+    );
   },
 );

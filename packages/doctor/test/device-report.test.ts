@@ -58,18 +58,31 @@ it.each([
     '',
     '',
     14_700,
-    /ms\. Without the parameter cipher.* fence-device set bmc cipher=17 /,
+    /ms\. Without the parameter cipher.*`nyxctl fence-device set bmc cipher=17` /,
   ],
   [
     'is slow with a cipher suite',
     'cipher: 3',
     '',
     6000,
-    /ms\. If the BMC needs .* fence-device set bmc ipmitool_timeout=10\.$/,
+    /ms\. If the BMC needs .*`nyxctl fence-device set bmc ipmitool_timeout=10`\.$/,
   ],
-  ['times out without a cipher suite', '', 'timed out', 15_000, /UDP port 623.* fence-device set bmc cipher=17 /],
-  ['times out with a cipher suite', 'cipher: 3', 'timed out', 15_000, /UDP port 623.* ipmitool_timeout=10\.$/],
-  ['refuses the login', 'cipher: 3', 'refused', 200, /refused\. Check ip, username.* fence-device set bmc cipher=17 /],
+  [
+    'times out without a cipher suite',
+    '',
+    'timed out',
+    15_000,
+    /UDP port 623.*`nyxctl fence-device set bmc cipher=17` /,
+  ],
+  ['times out with a cipher suite', 'cipher: 3', 'timed out', 15_000, /UDP port 623.* ipmitool_timeout=10`\.$/],
+  ['refuses the login', 'cipher: 3', 'refused', 200, /refused\. Check ip, username.* accepts cipher suite 3\.$/],
+  [
+    'refuses the login without a cipher suite',
+    '',
+    'refused',
+    200,
+    /refused\. Check ip, username, password and lanplus=1\.$/,
+  ],
 ])('names the fix, if any, for a BMC that %s', (_, parameters, failure, durationMs, words) => {
   const read = readConfiguration(
     `cluster: web

@@ -130,7 +130,7 @@ function examined(change: (cluster: Cluster) => void): Examined {
     problems: cluster.warnings.map(({ code, message, remedy }) => ({
       code,
       summary: message,
-      nextStep: { text: remedy, action: null },
+      nextStep: { text: remedy, steps: [], action: null },
     })),
     events,
   };
@@ -292,7 +292,7 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
       {
         code: 'NYX_CLUSTER_KEY_ROTATION_DUE',
         message,
-        remedy: t`Keep the old host off. When all nodes are online, run: nyxctl key rotate`,
+        remedy: t`Keep the old host off. When all nodes are online, run: [[nyxctl key rotate]]`,
       },
     ];
   },

@@ -12,11 +12,16 @@ export type { ErrorDescription } from './errors/error-description.ts';
 export * from './errors/nyx-error.ts';
 export * from './identifiers.ts';
 export { indexBy } from './index-by.ts';
+export { instructionsOf, spansOf, stepsOf, withoutCommandMarks } from './language/commands.ts';
 export {
   forAnyReader,
+  forPrograms,
   inEnglish,
+  keepCommandMarks,
   keepMessagesAsData,
+  keepsCommandMarks,
   type MessageLanguage,
+  marked,
   selectedLanguage,
   t,
   toEnglish,
@@ -24,11 +29,20 @@ export {
   translatedResponse,
   truncated,
 } from './language/message.ts';
-export { capitalized, joinClauses, joinSentences, listed, listedInFull, withoutPeriod, withPeriod } from './listed.ts';
+export {
+  capitalized,
+  inSteps,
+  joinClauses,
+  joinSentences,
+  listed,
+  listedInFull,
+  withoutPeriod,
+  withPeriod,
+} from './listed.ts';
 export { memoized } from './memoized.ts';
 export { misspelledWord, nearestWord } from './nearest.ts';
 export { type Log, type LogLevel, type MonotonicClock, type Random, silentLog, type WallClock } from './ports.ts';
-export { printable, printableMessage, shellWord } from './printable.ts';
+export { printable, printableMessage, quoted, shellWord, withoutArrows } from './printable.ts';
 export { RecentResults } from './recent-results.ts';
 export { type ResponseReport, ResponseTracker } from './response-tracker.ts';
 export { type Exposure, restrictAccess } from './secrets/exposure.ts';

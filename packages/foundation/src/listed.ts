@@ -1,4 +1,5 @@
 /** Joins words and clauses in the selected language. */
+import { STEP } from './language/commands.ts';
 import { t, toEnglish, translated } from './language/message.ts';
 
 const NAMES_MAX = 3;
@@ -24,10 +25,14 @@ export const withPeriod = (clause: string): string => (/[.?。]$/.test(toEnglish
 export const withoutPeriod = (sentence: string): string =>
   sentence.replace(/[.。](\p{Noncharacter_Code_Point}*)$/u, '$1');
 
-/** Capitalizes the first letter of a clause. */
+/** Capitalizes the first letter of a clause, unless it begins a marked command. */
 export const capitalized = (clause: string): string =>
-  clause.replace(/^\p{Noncharacter_Code_Point}*[a-z]/u, (start) => start.toUpperCase());
+  clause.replace(/^[\ufdd0-\ufdd2]*[a-z]/, (start) => start.toUpperCase());
 
 /** Joins complete sentences into a paragraph, and omits those that are empty or null. */
 export const joinSentences = (sentences: readonly (string | null)[]): string =>
   sentences.reduce<string>((text, next) => (text && next ? t`${text} ${next}` : text || translated(next ?? '')), '');
+
+/** Joins the steps of a procedure, which screens number. Alternatives belong in one step. */
+export const inSteps = (steps: readonly string[]): string =>
+  joinSentences(steps.map((step, index) => (index === 0 ? step : translated(STEP + step))));

@@ -1,5 +1,6 @@
 /** Renders the error catalog as the page `docs/reference/errors.md`. */
 import { ERROR_CATALOGUE } from '../src/index.ts';
+import { spansOf, withCommandMarks } from '../src/language/commands.ts';
 import { STABLE_ERRORS } from '../src/stable-interfaces.ts';
 
 /** The code prefix and heading of each section, in page order. */
@@ -35,11 +36,17 @@ export function errorReference(): string {
   const sections = AREAS.flatMap(([prefix, title]) => {
     const rows = codes
       .filter(([code]) => code.startsWith(prefix))
-      .map(([code, { meaning, remedy }]) => `| \`${code}\` | ${mark(code)}${cell(meaning)} | ${cell(remedy)} |`);
+      .map(
+        ([code, { meaning, remedy }]) => `| \`${code}\` | ${mark(code)}${cell(meaning)} | ${cell(withCode(remedy))} |`,
+      );
     return rows.length === 0 ? [] : [`\n## ${title}\n\n| Code | Meaning | Fix |\n|---|---|---|\n${rows.join('\n')}\n`];
   });
   return INTRODUCTION + sections.join('');
 }
 
+const withCode = (template: string): string =>
+  spansOf(withCommandMarks(template))
+    .map(({ kind, text }) => (kind === 'prose' ? text : `\`${text}\``))
+    .join('');
 const cell = (text: string): string => text.replaceAll('|', '\\|');
 const mark = (code: string): string => (STABLE_ERRORS.includes(code) ? '**Stable.** ' : '');

@@ -2,7 +2,7 @@
 
 import type { ClusterConfiguration, FenceDevice } from '@nyx/config';
 import { deviceDefects, FENCE_TIMEOUT_MS, isFabricAgent, needsUnfencing, plugsOf } from '@nyx/config';
-import { listedInFull, nodeName } from '@nyx/foundation';
+import { listedInFull, marked, nodeName } from '@nyx/foundation';
 import {
   type ClusterModel,
   type FencingLevel,
@@ -151,7 +151,7 @@ function importDevice(conversion: FencingConversion, original: PrimitiveModel): 
   const reason =
     device === original
       ? 'the device is moved to `fencing`. In Nyx a fence device is not a resource: it is not placed on a node, and Nyx monitors it automatically'
-      : `${converted.agent} replaces ${agent.type} under \`fencing\`, with the same address and login. Other parameters are left out. Install the agent, and check the device with nyxctl doctor before you rely on it`;
+      : marked`${converted.agent} replaces ${agent.type} under \`fencing\`, with the same address and login. Other parameters are left out. Install the agent, and check the device with \`nyxctl doctor\` before you rely on it`;
   conversion.decisions.set(id, changed(keepsPowerTimeout(converted) ? `${reason}. ${POWER_TIMEOUT_NOTE}` : reason));
   const argument = device.parameters.pcmk_host_argument ?? 'plug';
   if (HOST_ARGUMENTS.includes(argument)) return converted;

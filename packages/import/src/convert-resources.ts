@@ -10,7 +10,7 @@ import {
   type ResourceMeta,
   type WrittenMeta,
 } from '@nyx/config';
-import { resourceId } from '@nyx/foundation';
+import { marked, resourceId } from '@nyx/foundation';
 import {
   type CloneModel,
   type ClusterModel,
@@ -39,7 +39,7 @@ export interface ResourceConversion {
 }
 
 const DRBD_HANDLERS = changed(
-  `DRBD's handlers ${PACEMAKER_DRBD_HANDLERS.join(', ')} call Pacemaker and must be replaced. ${drbdHandlerRemedy()} nyxctl doctor finds them`,
+  marked`DRBD's handlers ${PACEMAKER_DRBD_HANDLERS.join(', ')} call Pacemaker and must be replaced. ${drbdHandlerRemedy()} \`nyxctl doctor\` finds them`,
 );
 
 const SECOND = 1000;

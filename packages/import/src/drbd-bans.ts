@@ -4,6 +4,7 @@
  * "Resource-level fencing using the CIB"). Without the ban, a failover loses writes. As a permanent constraint, it would
  * prevent every failover.
  */
+import { marked } from '@nyx/foundation';
 import type { Condition, LocationConstraint } from '@nyx/scheduler';
 import { blocking, changed, type Judgement } from './findings.ts';
 
@@ -36,6 +37,6 @@ export function judgeDrbdBan({ resource, holder }: DrbdBan, isCarried: boolean):
       `DRBD's temporary ban becomes a promotion claim of ${holder}, which ends when ${resource} has resynchronized`,
     );
   return blocking(
-    `DRBD has temporarily banned the promotion of ${resource} on a node with outdated data. Repair the replication, and wait until DRBD removes the constraint. Delete it yourself only if drbdadm status shows that all disks are connected and UpToDate`,
+    marked`DRBD has temporarily banned the promotion of ${resource} on a node with outdated data. Repair the replication, and wait until DRBD removes the constraint. Delete it yourself only if \`drbdadm status\` shows that all disks are connected and UpToDate`,
   );
 }

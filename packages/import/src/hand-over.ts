@@ -6,6 +6,7 @@
 import { managesSomething, readConfiguration } from '@nyx/config';
 import type { StatusView } from '@nyx/contract';
 import { assumedModel } from '@nyx/crm/planning';
+import { marked } from '@nyx/foundation';
 import { type ClusterModel, readCib, type SummaryEntry, schedule, stopsAllResources } from '@nyx/scheduler';
 import { convertCluster } from './convert-cluster.ts';
 import { readCorosyncConf } from './corosync-conf.ts';
@@ -81,7 +82,7 @@ function nodeDifferences(
       const [where, command] = standby
         ? ['Pacemaker but not in Nyx', 'standby']
         : ['Nyx but not in Pacemaker', 'unstandby'];
-      return [`${name} is in standby in ${where} (to follow Pacemaker, run: nyxctl ${command} ${seen.name})`];
+      return [marked`${name} is in standby in ${where} (to follow Pacemaker, run \`nyxctl ${command} ${seen.name}\`)`];
     }),
     ...status.nodes.flatMap(({ name }) => (names.has(name) ? [] : [`${name} is a Nyx node but not a Pacemaker node`])),
   ];

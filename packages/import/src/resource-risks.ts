@@ -1,6 +1,6 @@
 /** Finds the settings of resources that the import keeps, although they can prevent a failover or cause an outage. */
 import { type ClusterConfiguration, type PlacedPrimitive, placedPrimitives } from '@nyx/config';
-import { listedInFull } from '@nyx/foundation';
+import { listedInFull, marked } from '@nyx/foundation';
 import { type ClusterModel, isLeftByMove } from '@nyx/scheduler';
 import { flagOf } from './convert-resources.ts';
 import type { Risk } from './risks.ts';
@@ -100,7 +100,7 @@ function leftoverMoves({ constraints }: ClusterModel, isBeside: boolean): readon
   if (ids.length === 0) return [];
   const message = `A Pacemaker move or ban left ${listedInFull(ids)} behind, which can prevent a move or failover.`;
   const remedy = isBeside
-    ? `If that is not intended and the resource may move now, run before the handover: pcs constraint remove ${ids.join(' ')}`
+    ? marked`If that is not intended and the resource may move now, run before the handover: [[pcs constraint remove ${ids.join(' ')}]]`
     : 'If that is not intended, delete each constraint from nyx.yaml whose comment has such a name.';
   return [{ kind: 'leftover-move', message, remedy }];
 }
@@ -112,7 +112,7 @@ function unmonitoredResources(configuration: ClusterConfiguration, isBeside: boo
   if (ids.length === 0) return [];
   const message = `No monitor would notice a failure of ${listedInFull(ids)}.`;
   const remedy = isBeside
-    ? 'Add a monitor in Pacemaker before the handover: pcs resource op add RESOURCE monitor interval=10s'
+    ? marked`Add a monitor in Pacemaker before the handover: [[pcs resource op add RESOURCE monitor interval=10s]]`
     : "Remove `monitor: []` from nyx.yaml to use the agent's recommended monitors.";
   return [{ kind: 'unmonitored', message, remedy }];
 }

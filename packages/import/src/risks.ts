@@ -6,7 +6,7 @@ import {
   replicatedDisks,
   type UnsupportedDrbd,
 } from '@nyx/config';
-import { capitalized, listedInFull } from '@nyx/foundation';
+import { capitalized, listedInFull, marked } from '@nyx/foundation';
 import type { CorosyncConf } from './corosync-conf.ts';
 import { loopbackLinks } from './node-addresses.ts';
 
@@ -54,8 +54,8 @@ function fencingRisks(configuration: ClusterConfiguration): readonly Risk[] {
   const data = dataResources(configuration);
   const damage = data.length > 0 ? `the data of ${listedInFull(data)}` : 'any replicated or shared data';
   const remedies = [
-    'After the migration, add the BMC of each host. See "nyxctl fence-device add --help".',
-    ...(configuration.nodes.length === 2 ? ['For hosts without a BMC, use "nyxctl witness add URL".'] : []),
+    marked`After the migration, add the BMC of each host. See \`nyxctl fence-device add --help\`.`,
+    ...(configuration.nodes.length === 2 ? [marked`For hosts without a BMC, use \`nyxctl witness add URL\`.`] : []),
     ...(data.length > 0 && !configuration.defaults.acceptsDataLoss
       ? ['To accept the risk until then, pass --accept-data-loss. Otherwise enable fencing in Pacemaker first.']
       : []),
@@ -100,7 +100,7 @@ function linkRisks(corosync: CorosyncConf, host?: HostFindings): readonly Risk[]
       : {
           kind: 'dead-link',
           message: `Corosync's link ${link} is down.`,
-          remedy: 'Check its cables, switches and addresses. For details, run: corosync-cfgtool -s',
+          remedy: marked`Check its cables, switches and addresses. For details, run: [[corosync-cfgtool -s]]`,
         },
   );
 }

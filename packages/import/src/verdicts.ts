@@ -3,6 +3,7 @@
  * import, so that nothing is dropped by oversight.
  */
 
+import { marked } from '@nyx/foundation';
 import { NO_ATTRIBUTES } from './convert-alerts.ts';
 import { CONVERTED_META } from './convert-resources.ts';
 import { blocking, changed, type Judgement, TAKEN, toDecide } from './findings.ts';
@@ -185,7 +186,7 @@ function dateFields(): Table {
 
 /** CIB elements whose import verdict also applies to everything inside them. */
 const WHOLE: Readonly<Record<string, Judgement>> = {
-  acls: changed('Nyx controls access with tokens: nyxctl token create NAME'),
+  acls: changed(marked`Nyx controls access with tokens: [[nyxctl token create NAME]]`),
   bundle: blocking('Nyx does not support bundles yet'),
   select_attributes: blocking(NO_ATTRIBUTES),
   lifetime: changed('the import evaluates the lifetime once, and keeps the constraint only if it is in effect now'),
@@ -249,7 +250,7 @@ const OPTIONS: Table = {
   'pe-input-series-max': changed('Nyx records its decisions and their reasons in the event log'),
   'pe-warn-series-max': changed('Nyx records its decisions and their reasons in the event log'),
   'pe-error-series-max': changed('Nyx records its decisions and their reasons in the event log'),
-  'enable-acl': changed('Nyx controls access with tokens: nyxctl token create NAME'),
+  'enable-acl': changed(marked`Nyx controls access with tokens: [[nyxctl token create NAME]]`),
   'enable-startup-probes': only(true, changed('Nyx always probes resources before it starts them')),
   'stop-orphan-resources': only(true, changed('Nyx always stops resources that are removed from the configuration')),
   'stop-removed-resources': only(true, changed('Nyx always stops resources that are removed from the configuration')),
@@ -321,7 +322,7 @@ const BY_CONSTRAINT = blocking(
   'this attribute cannot vary with time in Nyx, so its current value would become permanent. Use a constraint such as `{ locate: web, avoid: hours 8-17, score: must }`',
 );
 const USE_MAINTENANCE_COMMAND = blocking(
-  'this attribute cannot vary with time in Nyx, so its current value would become permanent. When needed, run: nyxctl maintenance on',
+  marked`this attribute cannot vary with time in Nyx, so its current value would become permanent. When needed, run: [[nyxctl maintenance on]]`,
 );
 /** Meta attributes that cannot vary with time in Nyx. */
 const FIXED: Readonly<Record<string, Judgement>> = {
@@ -391,7 +392,9 @@ export function judgePair(place: PairPlace, name: string, value: string): Judgem
       return name === 'depth' ? NOT_A_CHECK_LEVEL : TAKEN;
     case 'node':
       return name === 'standby'
-        ? changed('standby is not part of the configuration. On the running cluster, use: nyxctl standby NODE')
+        ? changed(
+            marked`standby is not part of the configuration. On the running cluster, use: [[nyxctl standby NODE]]`,
+          )
         : TAKEN;
     case 'parameter':
       // Agents have parameters of their own with short names such as `timeout`.

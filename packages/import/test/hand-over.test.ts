@@ -103,7 +103,7 @@ describe('a handover', () => {
     [
       'a node is in standby in only one of the two',
       { cib: cibWith('', STANDBY) },
-      'beta is in standby in Pacemaker but not in Nyx (to follow Pacemaker, run: nyxctl standby beta)',
+      'beta is in standby in Pacemaker but not in Nyx (to follow Pacemaker, run `nyxctl standby beta`)',
     ],
     [
       'Nyx would move the resource',

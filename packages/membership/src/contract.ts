@@ -338,6 +338,8 @@ export interface RefusedPeer {
    * `unauthenticated`: the sender has not proved that it has the cluster key, so `peer` and `reason` may be forged.
    */
   readonly cause?: 'duplicate-node' | 'ring-state-unwritable' | 'unauthenticated';
+  /** The datagrams name a cluster key that this node does not have. */
+  readonly hasOtherKey?: boolean;
 }
 
 /** A peer's failure detection settings, in milliseconds. */
@@ -378,5 +380,7 @@ export interface RingStatus {
     readonly state: 'up' | 'restarting' | 'down';
     readonly restarts: number;
     readonly reason: string;
+    /** The manager last exited because it could not read its stored state. */
+    readonly isStateUnreadable?: boolean;
   };
 }

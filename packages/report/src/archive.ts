@@ -1,6 +1,6 @@
 /** The layout of a report's archive, a compressed tar file. `docs/guides/report.md` describes each file. */
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { NyxError, printable } from '@nyx/foundation';
+import { marked, NyxError, printable, withoutCommandMarks } from '@nyx/foundation';
 import type { ClusterModel } from '@nyx/scheduler';
 import { packTar, unpackTar } from 'modern-tar';
 import { errorReason, type LogRecord, type NodePart } from './part.ts';
@@ -62,7 +62,7 @@ export async function packReport(report: CollectedReport, directory: string, scr
     ...parts.flatMap(filesOf),
   ];
   const entries = files.map(({ name, text }) => {
-    const body = Buffer.from(text);
+    const body = Buffer.from(withoutCommandMarks(text));
     return { header: { name: `${directory}/${name}`, size: body.length, mode: 0o600 }, body };
   });
   return gzipSync(await packTar(entries));
@@ -80,7 +80,7 @@ export async function savedModelIn(bytes: Buffer, origin: string): Promise<Clust
   } catch (cause) {
     throw new NyxError('NYX_CLI_FILE_UNREADABLE', `Cannot read a saved state from ${origin}: ${errorReason(cause)}.`, {
       cause,
-      remedy: `Use an archive that nyxctl report has written, or a ${STATE_FILE} from it.`,
+      remedy: marked`Use an archive that \`nyxctl report\` has written, or a ${STATE_FILE} from it.`,
     });
   }
 }

@@ -3,6 +3,6 @@ caught-by: --cluster --scenario clients --seeds 30 --from 64
 edits:
   - file: packages/crm/src/health/client-probes.ts
     find: |
-      isAnswered ? 'partly-answered' : 'unanswered'
+      isAnswered ? partly : 'unanswered'
     replace: |
       'partly-answered'

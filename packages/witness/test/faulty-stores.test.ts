@@ -45,7 +45,10 @@ it.each([
 ])('sends no request to a server with %s', async (_, changes, host) => {
   let requests = 0;
   const store = await clientOf((_request, response) => response.end(String(++requests)), changes, host);
-  await expect(store.read('key')).rejects.toMatchObject({ code: 'NYX_WITNESS_UNTRUSTED' });
+  const error = await store.read('key').catch((cause) => cause);
+  expect(error).toMatchObject({ code: 'NYX_WITNESS_UNTRUSTED' });
+  // A reinstalled witness has a new fingerprint.
+  expect(error.remedy.includes('nyxctl witness add')).toBe(changes.fingerprint !== null);
   expect(requests).toBe(0);
 });
 

@@ -1,11 +1,13 @@
 /** Situations in which a node is absent or unfit, or its manager does not work. */
+
 import { expect } from 'vitest';
 import { DEADLINE_MS, waitFor } from '../../../tools/lab/deadline.ts';
 import { WEBHOOK_URL } from '../../../tools/lab/topology.ts';
+import { commandsIn } from '../../documentation/advice.ts';
 import { BMC_USER } from '../host-site.ts';
 import { untilServed } from '../installed-hosts.ts';
 import { BUG, onBoth, REPAIR_LAUNCHES, untilBothJoined, untilReported } from './cluster.ts';
-import { advised, type Scene, type Situation, untilNoProblem, untilProblem } from './scene.ts';
+import { advised, advisedSteps, type Scene, type Situation, untilNoProblem, untilProblem } from './scene.ts';
 
 const UNFIT = /NYX_CLUSTER_NODE_UNFIT/;
 const NO_QUORUM = ['No quorum: only one node', 'no quorum, or waiting', 'The remaining hosts have no quorum'];
@@ -211,6 +213,54 @@ export const NODE_SITUATIONS: readonly Situation[] = [
       expect(command).toBe(printed('nyxctl cleanup'));
       expect(await active.must(command)).toContain('are restarting');
       await untilNoProblem(active, /NYX_CLUSTER_STATE_INCONSISTENT/);
+    },
+  },
+  {
+    name: 'gives a restored host the current cluster key',
+    follows: ['A host comes back different'],
+    async run({ active, idle }) {
+      await idle.must('tar -C / -cf /root/image.tar etc/nyx var/lib/nyx');
+      await active.must('nyxctl key rotate');
+      await idle.must(`systemctl stop nyxd; rm -r /etc/nyx /var/lib/nyx
+        tar -C / -xf /root/image.tar; systemctl start nyxd`);
+      await untilProblem(active, /different cluster keys.*revoked on purpose/);
+      const commands = await advisedSteps(idle, /different cluster keys.*revoked on purpose.*cluster\.key/);
+      expect(commands).toEqual(['systemctl restart nyxd']);
+      await active.must('cp -p /etc/nyx/cluster.key /mnt/shared');
+      await idle.must('mv /mnt/shared/cluster.key /etc/nyx');
+      for (const command of commands) await idle.must(command);
+      await untilBothJoined(active);
+    },
+  },
+  {
+    name: 'moves a damaged state away after a power failure',
+    follows: ['A host comes back different'],
+    async run({ site, active, idle }) {
+      await active.powerOff();
+      await untilServed(site, idle);
+      await idle.must('systemctl stop nyxd');
+      active.powerOn();
+      await untilProblem(active, /NYX_CLUSTER_WAITING_FOR_PEERS/);
+      await idle.must('shred --iterations 1 /var/lib/nyx/manager/state.log && systemctl start --no-block nyxd');
+      for (const command of await advisedSteps(idle, /NYX_CLUSTER_STATE_UNREADABLE/)) await idle.must(command);
+      await untilBothJoined(active);
+    },
+  },
+  {
+    name: 'lets a reinstalled host with another name take the place of its node',
+    follows: ['A host comes back different'],
+    async run({ active, idle }) {
+      const join = async (invite: string) => {
+        const { invitation, address } = JSON.parse(await active.must(`${invite} --json`));
+        return idle.run(`echo ${invitation} | nyxctl join ${address}`);
+      };
+      await idle.must('systemctl stop nyxd; rm -r /etc/nyx /var/lib/nyx; hostname reinstalled');
+      const { stderr } = await join('nyxctl invitation create');
+      const [advice = ''] = commandsIn(stderr);
+      expect(advice, stderr).toBe(`nyxctl invitation create --replace ${idle.name}`);
+      expect(await join(advice)).toMatchObject({ status: 0 });
+      await untilBothJoined(active);
+      await idle.must(`hostname ${idle.name}`);
     },
   },
   {

@@ -1,6 +1,6 @@
 /** The actions of an operator, who types only commands that the documentation or Nyx has printed. */
 import type { HealthState } from '@nyx/contract';
-import { expect } from 'vitest';
+import { expect, onTestFinished, vi } from 'vitest';
 import { DEADLINE_MS, waitFor } from '../../../tools/lab/deadline.ts';
 import { commandsIn } from '../../documentation/advice.ts';
 import type { Procedure } from '../../documentation/procedures.ts';
@@ -19,6 +19,27 @@ export interface Situation {
 
 export type Scene = ReturnType<typeof sceneOf>;
 
+/** The commands that the operator has read in the current situation. */
+const steps = new Set<string>();
+
+const asStep = (command: string): string => {
+  if (!command.includes('--confirm')) steps.add(command);
+  return command;
+};
+
+/** Makes the host run each step a second time, as if it were pasted twice. That may fail, but must leave its files intact. */
+function repeatSteps(host: SystemdHost): void {
+  const must = host.must.bind(host);
+  const spy = vi.spyOn(host, 'must').mockImplementation(async (script) => {
+    const output = await must(script);
+    if (![...steps].some((step) => script === step || script.endsWith(`| ${step}`))) return output;
+    await host.run(script);
+    await must('test -s /etc/nyx/nyx.yaml && test -s /etc/nyx/cluster.key');
+    return output;
+  });
+  onTestFinished(() => spy.mockRestore());
+}
+
 /** Each documented command that the operator takes is added to `typed`, as `TITLE: COMMAND`. */
 export function sceneOf(
   site: HostSite,
@@ -26,12 +47,14 @@ export function sceneOf(
   procedures: readonly Procedure[],
   typed: Set<string>,
 ) {
+  steps.clear();
+  for (const host of [active, idle]) repeatSteps(host);
   /** Returns a command of the procedures, with the service or `value` for its placeholders. Fails if none prints it. */
   function printed(line: string, value = ''): string {
     const sources = procedures.filter(({ commands }) => commands.includes(line));
     expect(sources, `the procedures that print ${line}`).not.toEqual([]);
     for (const { title } of sources) typed.add(`${title}: ${line}`);
-    return line.replace(/WEB|RESOURCE/, 'web').replaceAll(/\b[A-Z]{3,}\b/g, value);
+    return asStep(line.replace(/WEB|RESOURCE/, 'web').replaceAll(/\b[A-Z]{3,}\b/g, value));
   }
   const untilUnserved = () => waitFor('an outage', DEADLINE_MS, async () => (await site.page()) === null);
   return { site, active, idle, printed, untilUnserved };
@@ -53,7 +76,17 @@ export const untilNoProblem = (host: SystemdHost, problem: RegExp) =>
 export async function advised(host: SystemdHost, start: string): Promise<string> {
   await untilProblem(host, new RegExp(start));
   const line = await host.until(`nyxctl status | grep -o '${start}.*'`);
-  return commandsIn(line)[0] ?? line;
+  return asStep(commandsIn(line)[0] ?? line);
+}
+
+/** Waits for the first problem to match, and returns the commands of its steps that are for this host. */
+export async function advisedSteps(host: SystemdHost, problem: RegExp): Promise<readonly string[]> {
+  const { verdict } = await untilReported(host, `the first problem ${problem}`, ({ verdict }) =>
+    problem.test(JSON.stringify(verdict.problems[0] ?? '')),
+  );
+  return (verdict.problems[0]?.nextStep?.steps ?? [])
+    .flatMap(({ commands }) => commands)
+    .flatMap(({ line, hosts }) => (hosts.includes(host.name) ? asStep(line) : []));
 }
 
 /** Returns a script that runs the command on a terminal, and answers its question with yes. */

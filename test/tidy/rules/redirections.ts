@@ -7,7 +7,8 @@ import type { Violation } from '../violation.ts';
 
 const ADVICE = /^(docs\/|deploy\/|README|SECURITY|packages\/[^/]+\/src\/)/;
 /** The path in a message is a value, so any redirection of the configuration counts. */
-const REDIRECTION = /(?<![->])(> ?|\| ?(sudo )?tee )\/(etc|var\/lib)\/nyx\/|nyxctl config show ?>/;
+const REDIRECTION =
+  /(?<![->])(> ?|\| ?(sudo )?tee )\/(etc|var\/lib)\/nyx\/|nyxctl config show ?(>|\| ?(sudo )?(tee|install) )/;
 
 export function redirections({ path, text }: RepositoryFile): readonly Violation[] {
   if (!ADVICE.test(path) || path.endsWith('.test.ts')) return [];

@@ -4,7 +4,7 @@
  * Follows Mattermost's incoming webhook format: a JSON object sent by POST.
  */
 
-import { printable, t } from '@nyx/foundation';
+import { printableMessage, spansOf, stepsOf, t, withoutCommandMarks } from '@nyx/foundation';
 import type { AlertPayload } from '../contract.ts';
 import { alertLabel, isAboutFencing } from '../core/alert-label.ts';
 
@@ -45,9 +45,21 @@ const MARKUP = /[@[\]<>|*~\\&#$]|:.|\b_|_\b|www\d*\./i;
  * could end a span, so a similar character replaces it.
  */
 const withoutMarkup = (text: string): string =>
-  printable(text)
+  text
     .replaceAll('`', '‘')
-    .replace(/[!-~]+/g, (word) => (MARKUP.test(word) ? `\`${word}\`` : word));
+    .replace(/[!-~]+/g, (word) => (MARKUP.test(word) ? word.replace(/^.+?(?=[.,:;]*$)/, '`$&`') : word));
+
+/** Only a marked command becomes a code span with spaces, so quoted text cannot pass for one. */
+const withCodeSpans = (text: string): string =>
+  spansOf(text)
+    .map(({ kind, text }) => (kind === 'prose' ? withoutMarkup(text) : `\`${text.replaceAll('`', '‘')}\``))
+    .join('');
+
+/** Returns a paragraph, or a numbered list for a procedure. */
+function markdownOf(message: string): string {
+  const steps = stepsOf(printableMessage(message)).map(withCodeSpans);
+  return steps.length === 1 ? steps.join('') : steps.map((step, index) => `${index + 1}. ${step}`).join('\n');
+}
 
 export function mattermostAlert(payload: AlertPayload): MattermostPost {
   const label = alertLabel(payload);
@@ -60,7 +72,13 @@ export function mattermostAlert(payload: AlertPayload): MattermostPost {
   return {
     username: 'Nyx',
     attachments: [
-      { fallback: `${title}: ${text}`, color: colourOf(payload), title, text: withoutMarkup(text), fields },
+      {
+        fallback: `${title}: ${withoutCommandMarks(text)}`,
+        color: colourOf(payload),
+        title,
+        text: markdownOf(text),
+        fields,
+      },
     ],
   };
 }

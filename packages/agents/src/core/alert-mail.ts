@@ -43,7 +43,7 @@ export function alertMail(payload: AlertPayload, recipients: readonly string[]):
     '',
     ...facts.flatMap(([name, value]) => (value === null ? [] : [`${name}: ${value}`])),
     '',
-    t`For earlier events, run: nyxctl events`,
+    t`For earlier events, run: [[nyxctl events]]`,
     '',
   ].join('\n');
   // Not every relay passes 8-bit text, and a Japanese paragraph can exceed the line limit of 998 bytes.

@@ -205,7 +205,7 @@ export function unusable(unit: string, { loadState, loadError }: UnitState): str
     case 'not-found':
       return t`this host has no unit ${unit}`;
     case 'masked':
-      return t`the unit ${unit} is masked on this host; run systemctl unmask ${unit}`;
+      return t`the unit ${unit} is masked on this host; run \`systemctl unmask ${unit}\``;
     default:
       return t`systemd cannot load the unit ${unit}: ${loadError || loadState}`;
   }

@@ -19,6 +19,8 @@ export interface RunOutcome {
   readonly durationMs: number;
   readonly implementation?: Implementation;
   readonly handedOver?: string;
+  /** The built-in agent has handed over only because a file call took too long. */
+  readonly isHostSlow?: true;
   readonly isPackageStop?: true;
 }
 

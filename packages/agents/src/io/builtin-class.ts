@@ -16,7 +16,7 @@ import { RecordNotWritten } from './operation-records.ts';
 import { type AgentClassParts, afterEarlierSteps, describeEnd } from './program-class.ts';
 import { type BackgroundPrograms, RecordedPrograms } from './recorded-programs.ts';
 
-type Ending = Pick<RunOutcome, 'status' | 'exitCode' | 'exitReason' | 'handedOver'>;
+type Ending = Pick<RunOutcome, 'status' | 'exitCode' | 'exitReason' | 'handedOver' | 'isHostSlow'>;
 
 /** Returns the class of the built-in agents, which keep their own state in `stateDirectory`. */
 export function builtinClass(
@@ -93,5 +93,6 @@ function failure(request: OperationRequest, error: unknown): Ending {
     exitCode: OCF_EXIT.genericError,
     exitReason,
     ...(isHandedOver ? { handedOver: exitReason } : {}),
+    ...(error instanceof Unresponsive ? { isHostSlow: true } : {}),
   };
 }

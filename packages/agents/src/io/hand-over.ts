@@ -29,6 +29,8 @@ export const withHandOver = (
         handedOver,
       };
       if (outcome.exitCode === OCF_EXIT.success || outcome.exitReason === '') return outcome;
+      // One slow file call explains no error that the script has had the time to report.
+      if (attempt.isHostSlow && outcome.status === 'done') return outcome;
       // Put the built-in agent's reason for falling back before the OCF script's exit reason, which is often less
       // precise ("[findif] failed").
       return { ...outcome, exitReason: `${handedOver}; ${outcome.exitReason}` };

@@ -1,5 +1,13 @@
 /** Delivers alerts from this host through HTTP, sendmail or an alert agent. */
-import { embeddedSecretValues, inEnglish, type Log, t, translated, translatedResponse } from '@nyx/foundation';
+import {
+  embeddedSecretValues,
+  forPrograms,
+  inEnglish,
+  type Log,
+  t,
+  translated,
+  withoutCommandMarks,
+} from '@nyx/foundation';
 import { mattermostAlert } from '../builtin/mattermost-alert.ts';
 import { isWebhookAddress, postJson } from '../builtin/post-json.ts';
 import type { AlertAddress, AlertDelivery, AlertPayload, AlertSender, Delivery } from '../contract.ts';
@@ -37,12 +45,13 @@ export class HostAlertSender implements AlertSender {
   }
 
   async send({ address, payload: stored, localize = inEnglish, timeoutMs }: AlertDelivery): Promise<Delivery> {
-    const payload = { ...inEnglish(() => translatedResponse(stored)), text: localize(() => translated(stored.text)) };
+    const text = localize(() => translated(stored.text));
+    const payload = { ...forPrograms(stored), text: withoutCommandMarks(text) };
     switch (address.to) {
       case 'mattermost':
         return postJson(
           address.webhook,
-          localize(() => mattermostAlert(payload)),
+          localize(() => mattermostAlert({ ...payload, text })),
           timeoutMs,
         );
       case 'webhook':

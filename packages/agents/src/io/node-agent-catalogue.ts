@@ -1,5 +1,5 @@
 /** Lists the agents on this host, reads their metadata, and validates parameters against it. */
-import { NyxError, nearestWord, parseAgentName, t } from '@nyx/foundation';
+import { marked, NyxError, nearestWord, parseAgentName, t } from '@nyx/foundation';
 import { BUILTIN_AGENTS, BUILTIN_REPLACEMENTS } from '../builtin/builtin-agents.ts';
 import type { AgentCatalogue, AgentHostState, HostUnit } from '../contract.ts';
 import type { AgentMetadata } from '../core/agent-metadata.ts';
@@ -95,7 +95,7 @@ export class NodeAgentCatalogue implements AgentCatalogue {
     const nearest = nearestAgent(agent, known);
     const command = await this.installCommand(agent, known);
     const remedy = command
-      ? `Run: ${command}`
+      ? marked`Run: [[${command}]]`
       : nearest
         ? t`Did you mean ${nearest}? Otherwise install the package that contains ${agent}.`
         : error.remedy;

@@ -4,7 +4,7 @@
  * An action succeeds only if the agent exits in time and reports success. After a timeout, a signal or a failure to run
  * the agent, the target's state is unknown.
  */
-import { errorMessage, type Log, NyxError, t, within } from '@nyx/foundation';
+import { errorMessage, type Log, NyxError, quoted, t, within } from '@nyx/foundation';
 import {
   type FenceExecutor,
   type FenceRequest,
@@ -48,6 +48,11 @@ interface Running {
   isCancelled: boolean;
 }
 
+function quotedError(output: string): string {
+  const line = errorSummaryLine(output);
+  return line && quoted(line);
+}
+
 type Ending = Pick<FenceResult, 'status' | 'power' | 'exitCode' | 'exitReason' | 'stdoutTail' | 'stderrTail'>;
 
 function ending(status: OperationStatus, exitReason: string): Ending {
@@ -69,9 +74,7 @@ function endingOf(request: FenceRequest, metadata: AgentMetadata | null, outcome
     case 'exited': {
       const hasSucceeded = fenceSucceeded(request.action, end.exitCode);
       const errorLine =
-        errorSummaryLine(stderrTail) ||
-        errorSummaryLine(stdoutTail) ||
-        t`${request.agent} exited with code ${end.exitCode}`;
+        quotedError(stderrTail) || quotedError(stdoutTail) || t`${request.agent} exited with code ${end.exitCode}`;
       const power = fencePower(request, metadata, { exitCode: end.exitCode, stdout: stdoutTail });
       return { status: 'done', power, exitCode: end.exitCode, exitReason: hasSucceeded ? '' : errorLine, ...output };
     }

@@ -51,7 +51,7 @@ const LOG_CHARACTERS_MAX = 4096;
 export class SystemdTimeout extends Interrupted {
   constructor({ end }: Interrupted, lastError: string) {
     super(end);
-    this.message = t`systemd did not answer before the timeout (${lastError}). Check it with: systemctl is-system-running`;
+    this.message = t`systemd did not answer before the timeout (${lastError}). Check it with: [[systemctl is-system-running]]`;
   }
 }
 

@@ -142,7 +142,7 @@ export function authorize(principal: Principal, access: Access): void {
       access === 'invitation'
         ? t`This request requires an invitation.`
         : t`An invitation can only be used to join the cluster.`;
-    throw new NyxError('NYX_API_FORBIDDEN', detail, { remedy: t`Join with: nyxctl join ADDRESS` });
+    throw new NyxError('NYX_API_FORBIDDEN', detail, { remedy: t`Join with: [[nyxctl join ADDRESS]]` });
   }
   if (access === 'viewer or peer' && credential.kind === 'node') return;
   const needed = access === 'viewer or peer' ? 'viewer' : access;

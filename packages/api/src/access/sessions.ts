@@ -74,7 +74,7 @@ export class Sessions implements Authenticator {
     if (user) return user;
     throw new NyxError('NYX_CLUSTER_UNKNOWN_USER', t`The cluster has no user ${name}.`, {
       data: { name },
-      remedy: t`Create the user with: nyxctl user add ${name}`,
+      remedy: t`Create the user with: [[nyxctl user add ${name}]]`,
     });
   }
 

@@ -7,7 +7,7 @@
 import type { X509Certificate } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { connect as connectPlain, isIP, type Socket } from 'node:net';
-import { ERROR_CATALOGUE, NyxError, type NyxErrorCode } from '@nyx/foundation';
+import { ERROR_CATALOGUE, keepsCommandMarks, NyxError, type NyxErrorCode } from '@nyx/foundation';
 import { readBoundedBody, responseTo } from '@nyx/foundation/http';
 import { CALLER_HEADER } from '../http/messages.ts';
 import { request as sendRequest } from '../http/node-http.ts';
@@ -179,6 +179,7 @@ async function exchange(
       host: 'socketPath' in endpoint ? 'localhost' : new URL(endpoint.url).host,
       connection: 'close',
       accept: isStream ? 'text/event-stream' : 'application/json',
+      ...(keepsCommandMarks() ? { prefer: 'command-marks' } : {}),
       ...identification(endpoint),
       ...(payload === null ? {} : { 'content-type': 'application/json', 'content-length': String(payload.length) }),
     },

@@ -1,6 +1,9 @@
-/** Renders responses in the language that the `Accept-Language` header asks for (RFC 9110, section 12.5.4). */
+/**
+ * Renders responses in the language that the `Accept-Language` header asks for (RFC 9110, section 12.5.4), and with the marks
+ * of their commands if the `Prefer` header does (RFC 7240).
+ */
 import type { IncomingHttpHeaders } from 'node:http';
-import type { MessageLanguage } from '@nyx/foundation';
+import { type MessageLanguage, withoutCommandMarks } from '@nyx/foundation';
 import { inLanguage } from '@nyx/foundation/language';
 
 interface Reader {
@@ -20,3 +23,7 @@ export function languageOf({ headers }: Reader): MessageLanguage {
 /** Calls `render` in the language of the request. `render` must change nothing; see `inLanguage`. */
 export const forReader = <Result>(request: Reader, render: () => Result): Result =>
   inLanguage(languageOf(request), render);
+
+/** Returns a serialized response without the marks of its commands, unless the client displays them. */
+export const withPreferredMarks = ({ headers }: Reader, text: string): string =>
+  headers.prefer?.includes('command-marks') ? text : withoutCommandMarks(text);

@@ -11,7 +11,7 @@ import type { Duplex } from 'node:stream';
 import { isNyxError, NyxError, t, translatedResponse } from '@nyx/foundation';
 import { ConnectionSlots, PipeliningGuard } from '@nyx/foundation/connections';
 import { isHealthCheck, PUBLIC_ROUTES } from '../access/public-routes.ts';
-import { forReader } from '../http/language.ts';
+import { forReader, withPreferredMarks } from '../http/language.ts';
 import { pathOf, problemHeaders, problemOf } from '../http/problem.ts';
 import { RequestBodies, sendBody, WriteQueue } from './bodies.ts';
 import type { Pages } from './pages.ts';
@@ -57,7 +57,7 @@ function answerProblem({ request, response }: Exchange, error: NyxError): void {
   // for each attempt. An HTTP/2 connection may be serving other requests.
   const ending = request.httpVersionMajor >= 2 ? {} : { connection: 'close' };
   response.writeHead(problem.status, { ...problemHeaders(problem), ...ending });
-  response.end(JSON.stringify(forReader(request, () => translatedResponse(problem))));
+  response.end(withPreferredMarks(request, JSON.stringify(forReader(request, () => translatedResponse(problem)))));
 }
 
 export class Exchanges {

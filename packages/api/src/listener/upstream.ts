@@ -16,7 +16,7 @@ import { request as sendRequest } from '../http/node-http.ts';
 import type { Problem } from '../http/schemas.ts';
 
 /** The client headers that are forwarded to the API. */
-const HEADERS_READ = ['accept', 'accept-language', 'authorization', 'content-type', 'last-event-id'] as const;
+const HEADERS_READ = ['accept', 'accept-language', 'authorization', 'content-type', 'last-event-id', 'prefer'] as const;
 /** Clients without a verified token together reach the manager at most 100 times a second. */
 const UNVERIFIED_INTERVAL_MS = 10;
 const HEALTH_CHECK_INTERVAL_MS = 5;

@@ -17,7 +17,7 @@ const changing = {
 function unreserved(name: string): string {
   if (name !== SITE_CERTIFICATE_SECRET) return name;
   throw new NyxError('NYX_HOST_SECRET_IN_USE', t`The secret ${name} is reserved for the site certificate.`, {
-    remedy: t`Use nyxctl certificate install --cert FILE --key FILE or nyxctl certificate remove.`,
+    remedy: t`Use \`nyxctl certificate install --cert FILE --key FILE\` or \`nyxctl certificate remove\`.`,
   });
 }
 

@@ -30,9 +30,9 @@ export function demotionAdvice(access: Access, name: string): string[] {
   return [
     ...createdUsers(access, name),
     t`${name} was an administrator, which equals root on every node. If you no longer trust ${name}:`,
-    t`1. Review their changes: nyxctl audit`,
+    t`1. Review their changes: [[nyxctl audit]]`,
     t`2. Replace the passwords, tokens and secrets that they may know.`,
-    t`3. Replace the cluster key: nyxctl key rotate`,
+    t`3. Replace the cluster key: [[nyxctl key rotate]]`,
   ];
 }
 
@@ -57,10 +57,10 @@ export function passwordAdvice(access: Access, name: string): string[] {
 
 function useAdvice({ kind, id }: SecretChange['usedBy'][number]): string {
   return {
-    'fence-device': t`The fence device ${id} uses the new value. To test it: nyxctl fence-device test ${id}`,
-    alert: t`The alert ${id} uses the new value. To test it: nyxctl alert test ${id}`,
+    'fence-device': t`The fence device ${id} uses the new value. To test it: [[nyxctl fence-device test ${id}]]`,
+    alert: t`The alert ${id} uses the new value. To test it: [[nyxctl alert test ${id}]]`,
     witness: t`The witness uses the new value.`,
-    resource: t`${id} was not restarted. If it reads the value only at its start, restart it, which interrupts it: nyxctl restart ${id}`,
+    resource: t`${id} was not restarted. If it reads the value only at its start, restart it, which interrupts it: [[nyxctl restart ${id}]]`,
   }[kind];
 }
 

@@ -26,7 +26,7 @@ function refuseCredential(text: string): void {
   throw new NyxError(
     'NYX_API_INVALID_REQUEST',
     t`The request has a token, an invitation, a session or a sign-in code in a place that would be recorded.`,
-    { remedy: t`Use its name instead. To revoke a token by its value, run: nyxctl token remove -` },
+    { remedy: t`Use its name instead. To revoke a token by its value, run: [[nyxctl token remove -]]` },
   );
 }
 

@@ -8,7 +8,7 @@
 import type { ServerResponse } from 'node:http';
 import { translatedResponse } from '@nyx/foundation';
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import { forReader } from '../http/language.ts';
+import { forReader, withPreferredMarks } from '../http/language.ts';
 import { visibleText } from './redaction.ts';
 
 const KEEP_ALIVE_MS = 15_000;
@@ -55,7 +55,7 @@ export function streamEvents(
     while (!raw.writableNeedDrain && !raw.writableEnded && !raw.destroyed) {
       const text = nextText();
       if (text === null) return;
-      raw.write(visibleText(reply.request, text));
+      raw.write(visibleText(reply.request, withPreferredMarks(reply.request, text)));
     }
   };
   const keepAlive = setInterval(() => {

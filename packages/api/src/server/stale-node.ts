@@ -30,7 +30,7 @@ export async function staleNodeError(
   return new NyxError(
     'NYX_API_FORBIDDEN',
     t`Only root on ${seenBy} can make this change, because the node has restarted and may have missed the revocation of a credential.`,
-    { remedy: t`Run as root on ${seenBy}: ${command}` },
+    { remedy: t`Run as root on ${seenBy}: [[${seenBy}# ${command}]]` },
   );
 }
 

@@ -47,7 +47,7 @@ function normalize({ keyPem, certificatePem }: KeyAndChain): KeyAndChain {
   const key = parsed(
     () => createPrivateKey(keyPem),
     t`The private key is encrypted or not in PEM format.`,
-    t`Convert the key with: openssl pkey -in FILE -out NEW_FILE`,
+    t`Convert the key with: [[openssl pkey -in FILE -out NEW_FILE]]`,
   );
   if (!leaf.checkPrivateKey(key)) {
     throw rejection(

@@ -1,4 +1,5 @@
 /** `adopt`: hands the resources from Pacemaker on the same hosts to Nyx, or back, without stopping any of them. */
+import { marked } from '@nyx/foundation';
 import { TIMEOUT_DEFAULT_MS } from '../change.ts';
 import type { Command } from '../command.ts';
 import { YES } from '../confirmation.ts';
@@ -19,7 +20,7 @@ export const adopt: Command = {
     ...YES,
   },
   details: [
-    'Run this on one node, after nyxctl import and nyxctl join. The command imports what has changed in Pacemaker, checks the ' +
+    marked`Run this on one node, after \`nyxctl import\` and \`nyxctl join\`. The command imports what has changed in Pacemaker, checks the ` +
       'replicas, their handlers and the fence devices, and shows its steps. On a terminal, it asks for confirmation.',
     "It then puts Pacemaker in maintenance mode, replaces DRBD's handlers and lets Nyx manage the resources. Finally it stops and " +
       'disables Pacemaker, Corosync and pcsd on all nodes, and moves the console to port 2224. No resource is stopped.',
@@ -35,7 +36,8 @@ export const adopt: Command = {
     const timeoutMs = durationOption(options, 'timeout', TIMEOUT_DEFAULT_MS);
     const handover = { context, options, api: context.api(), timeoutMs, lock: { members: 0 } };
     const { configuration, manager } = await handover.api.status();
-    if (configuration.version === 0) refuseFor([`Run nyxctl join ADDRESS on the other nodes first: ${manager.reason}`]);
+    if (configuration.version === 0)
+      refuseFor([marked`Run \`nyxctl join ADDRESS\` on the other nodes first: ${manager.reason}`]);
     return exclusively(handover, options.has('undo') ? giveBack : takeOver);
   },
 };

@@ -2,7 +2,7 @@
 
 import { setTimeout as pause } from 'node:timers/promises';
 import type { CommandAnswer } from '@nyx/api/client';
-import { formatDuration, isNyxError, NyxError, printable } from '@nyx/foundation';
+import { formatDuration, isNyxError, marked, NyxError, printable } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { durationOption } from '../duration-option.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
@@ -20,7 +20,7 @@ export const announceRestart: Command = {
   details: [
     'If nyxd then exits without leaving the cluster, the peers do not fence this node until the --within time is over. Resources ' +
       'keep running, unless the peers lose quorum without this node; the output says so in that case. Keep the time short: until it ' +
-      "is over, this node's resources do not fail over, even if the whole host fails. `systemctl restart nyxd` runs this command automatically.",
+      marked`is over, this node's resources do not fail over, even if the whole host fails. \`systemctl restart nyxd\` runs this command automatically.`,
   ],
   examples: ['nyxctl announce-restart --within 30s'],
   async run(context, _given, options): Promise<ExitCode> {
@@ -33,7 +33,7 @@ export const announceRestart: Command = {
       throw new NyxError(
         'NYX_CLUSTER_RESTART_REFUSED',
         "It is this node's turn to restart, but without fencing its resources cannot keep running meanwhile.",
-        { remedy: 'Shut it down gracefully. systemctl restart nyxd does that.' },
+        { remedy: marked`Shut it down gracefully. \`systemctl restart nyxd\` does that.` },
       );
     context.result(answer);
     context.terminal.print(

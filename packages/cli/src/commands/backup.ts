@@ -17,6 +17,7 @@ import {
   isNyxError,
   listed,
   listedInFull,
+  marked,
   NyxError,
   type NyxErrorCode,
   printable,
@@ -178,7 +179,7 @@ export const backup: Command = {
       terminal.note(
         'Not backed up: /etc/drbd.d/*.res. Copy these files from each host, and put them back before a restore.',
       );
-    terminal.note(terminal.noteStyles.dim('To re-create the cluster, run on each host: nyxctl restore FILE'));
+    terminal.note(terminal.noteStyles.dim(marked`To re-create the cluster, run on each host: [[nyxctl restore FILE]]`));
     return EXIT.done;
   },
 };
@@ -241,7 +242,7 @@ export function refuseOutdated(
     'NYX_CLUSTER_SETTINGS_DIFFER',
     `The settings in the backup differ from those of a running node: ${printable(withoutPeriod(difference))}.`,
     {
-      remedy: `Create a new backup on the running node. Before restoring that backup, reset this host: ${RESET_NODE_COMMAND}`,
+      remedy: marked`Create a new backup on the running node. Before restoring that backup, reset this host: [[${RESET_NODE_COMMAND}]]`,
     },
   );
 }
@@ -256,8 +257,7 @@ function restoredNode({ nodes }: ClusterConfiguration, options: GivenOptions): s
       'NYX_CLUSTER_CONFIRMATION',
       `The backup contains only the node ${listed(names)}. If other nodes joined after the backup was made, restoring it here would start a second copy of their services.`,
       {
-        remedy:
-          'If other nodes have joined, replace this node with nyxctl join ADDRESS instead. Only if none has, or all of them are off for good, add --alone.',
+        remedy: marked`If other nodes have joined, replace this node with \`nyxctl join ADDRESS\` instead. Only if none has, or all of them are off for good, add --alone.`,
       },
     );
   }
@@ -267,8 +267,7 @@ function restoredNode({ nodes }: ClusterConfiguration, options: GivenOptions): s
       'NYX_CLUSTER_UNKNOWN_NODE',
       `This host (${hostname()}) is not in the backup, which contains ${listed(names)}.`,
       {
-        remedy:
-          'Give this host the link addresses of its node. If the cluster is running, use nyxctl invitation create and nyxctl join ADDRESS instead.',
+        remedy: marked`Give this host the link addresses of its node. If the cluster is running, use \`nyxctl invitation create\` and \`nyxctl join ADDRESS\` instead.`,
       },
     );
   }
@@ -335,8 +334,8 @@ export const restore: Command = {
     'Run this on a host that has no cluster configuration and whose name is in the backup. If the cluster is still running, the host ' +
       'joins it and receives the current state. Otherwise the cluster is re-created once all of its hosts have been restored.',
     'The old host of the node must be off. Once all nodes are online, the command rotates the cluster key, which locks the old ' +
-      'hosts out. To replace a host of a running cluster, prefer nyxctl invitation create --replace, which checks that the old host is off.',
-    'To undo a change in a running cluster, use nyxctl config rollback instead.',
+      marked`hosts out. To replace a host of a running cluster, prefer \`nyxctl invitation create --replace\`, which checks that the old host is off.`,
+    marked`To undo a change in a running cluster, use \`nyxctl config rollback\` instead.`,
     PREFLIGHT_DETAILS,
   ],
   examples: ['nyxctl restore web.nyx-backup', 'gpg --decrypt web.nyx-backup.gpg | nyxctl restore -'],
@@ -357,7 +356,7 @@ export const restore: Command = {
       (last) => last.configuration.version > 0 || isAlone(last),
       () =>
         new NyxError('NYX_API_TIMED_OUT', 'The files were restored, but nyxd is not responding yet.', {
-          remedy: 'Check the log: journalctl -u nyxd -n 20',
+          remedy: marked`Check the log: [[journalctl -u nyxd -n 20]]`,
         }),
     );
     const { cluster, seenBy: node } = status;
@@ -374,7 +373,9 @@ export const restore: Command = {
       terminal.print(`Keep the old host off, because it still has the cluster key. The last restore rotates the key.`);
       terminal.print(`If no other host needs a restore, run this command again ${whenOnline}.`);
     }
-    const next = isFormed ? `Next: ${program} status` : `Next, on ${listed(absent)}: nyxctl restore ${path}`;
+    const next = isFormed
+      ? marked`Next: [[${program} status]]`
+      : marked`Next, on ${listed(absent)}: [[nyxctl restore ${path}]]`;
     terminal.print(terminal.styles.dim(next));
     return EXIT.done;
   },

@@ -1,6 +1,6 @@
 /** `certificate`: prints the cluster's CA certificate, and installs or removes a site certificate. */
 
-import { NyxError } from '@nyx/foundation';
+import { marked, NyxError } from '@nyx/foundation';
 import type { Command, GivenOptions } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
 import { readInputFile } from '../input-file.ts';
@@ -14,7 +14,7 @@ export const certificate: Command = {
   options: {},
   details: [
     'The certificate goes to stdout and all other output to stderr. Pass it to Prometheus or curl, together with the server name ' +
-      'nyx.invalid. Do not import it into a browser or a system trust store. All nodes share one CA. `nyxctl key rotate` replaces it.',
+      marked`nyx.invalid. Do not import it into a browser or a system trust store. All nodes share one CA. \`nyxctl key rotate\` replaces it.`,
   ],
   examples: ['nyxctl certificate show > nyx-authority.pem'],
   async run(context, _given, options) {
@@ -25,7 +25,7 @@ export const certificate: Command = {
       return EXIT.done;
     }
     if (authority === null) {
-      terminal.note("This node has no certificate from the cluster's CA. For the reason, run: nyxctl status");
+      terminal.note(marked`This node has no certificate from the cluster's CA. For the reason, run: [[nyxctl status]]`);
       return EXIT.failed;
     }
     terminal.printVerbatim(authority.trimEnd());
@@ -38,7 +38,7 @@ export const certificateFingerprint: Command = {
   argumentsUsage: '',
   options: {},
   details: [
-    "Pass the fingerprint to nyxctl --fingerprint on another host. It is the fingerprint of the cluster's CA certificate.",
+    marked`Pass the fingerprint to \`nyxctl --fingerprint\` on another host. It is the fingerprint of the cluster's CA certificate.`,
   ],
   examples: [],
   async run(context) {

@@ -5,7 +5,7 @@
  * lost node and disarms a witness's watchdogs, so hosts and switches may go down and come back in any order.
  */
 import { BY_CONFIGURATION, type CommandOutcome, type ResourceStatus, type StatusView } from '@nyx/contract';
-import { listed, NyxError } from '@nyx/foundation';
+import { listed, marked, NyxError } from '@nyx/foundation';
 import { printMoves, runChange, TIMEOUT_DEFAULT_MS, WAITING_OPTIONS } from '../change.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { confirmAction, YES } from '../confirmation.ts';
@@ -37,7 +37,7 @@ function refuseUnmanaged({ resources }: StatusView): void {
   const kept = resources.filter((each) => mayBeActive(each) && (!each.managed || each.state === 'maintenance'));
   if (kept.length === 0) return;
   throw new NyxError('NYX_CLUSTER_NOT_MANAGED', `${namesOf(kept)} may be running, unmanaged or in maintenance mode.`, {
-    remedy: 'Let the cluster manage all running resources first. To end maintenance mode: nyxctl maintenance off',
+    remedy: marked`Let the cluster manage all running resources first. To end maintenance mode: [[nyxctl maintenance off]]`,
   });
 }
 
@@ -51,7 +51,7 @@ function refuseOtherMaintenance({ overrides }: StatusView): void {
     'NYX_CLUSTER_NOT_MANAGED',
     `Starting the cluster would end the maintenance of ${listed(targets)}.`,
     {
-      remedy: `If that work is finished, run: nyxctl maintenance off ${targets.join(' ')}`,
+      remedy: marked`If that work is finished, run: [[nyxctl maintenance off ${targets.join(' ')}]]`,
     },
   );
 }
@@ -68,7 +68,9 @@ async function stopResources(context: CommandContext, timeoutMs: number): Promis
   throw new NyxError(
     outcome?.settled ? 'NYX_CLI_NOT_STOPPED' : 'NYX_API_TIMED_OUT',
     `The cluster is not stopped: ${problem}. All nodes are in standby.`,
-    { remedy: 'Check nyxctl status, and repeat the command. To run the services again: nyxctl unstandby NODE...' },
+    {
+      remedy: marked`Check \`nyxctl status\`, and repeat the command. To run the services again: [[nyxctl unstandby NODE...]]`,
+    },
   );
 }
 
@@ -92,7 +94,7 @@ export const clusterStop: Command = {
   ],
   examples: ['nyxctl cluster stop --all --reason "power work in the server room"'],
   async run(context, _given, options): Promise<ExitCode> {
-    requireAll(options, 'To stop only this node: nyxctl daemon stop');
+    requireAll(options, marked`To stop only this node: [[nyxctl daemon stop]]`);
     const timeoutMs = durationOption(options, 'timeout', TIMEOUT_DEFAULT_MS);
     const before = await configuredStatus(context);
     refuseUnmanaged(before);
@@ -108,7 +110,7 @@ export const clusterStop: Command = {
     );
     showResult(context, { changed, errors }, [
       `${changed ? 'The' : 'unchanged: the'} cluster is stopped. You can shut down the hosts in any order.`,
-      context.terminal.styles.dim(`When the hosts are back: ${context.program} cluster start --all`),
+      context.terminal.styles.dim(marked`When the hosts are back: [[${context.program} cluster start --all]]`),
     ]);
     return errors.length > 0 ? EXIT.failed : EXIT.done;
   },
@@ -121,7 +123,9 @@ const absenceError = (status: StatusView | null): NyxError =>
   new NyxError(
     'NYX_API_TIMED_OUT',
     `The cluster was not started: timed out waiting for ${status ? listed(absentNodes(status)) || 'the probes' : 'nyxd'}.`,
-    { remedy: 'Boot all hosts. To start without a host, which is then fenced if it is lost: nyxctl maintenance off' },
+    {
+      remedy: marked`Boot all hosts. To start without a host, which is then fenced if it is lost: [[nyxctl maintenance off]]`,
+    },
   );
 
 export const clusterStart: Command = {
@@ -133,7 +137,7 @@ export const clusterStart: Command = {
   ],
   examples: ['nyxctl cluster start --all --timeout 10min'],
   async run(context, _given, options): Promise<ExitCode> {
-    requireAll(options, 'To start only this node: systemctl start nyxd');
+    requireAll(options, marked`To start only this node: [[systemctl start nyxd]]`);
     const timeoutMs = durationOption(options, 'timeout', TIMEOUT_DEFAULT_MS);
     const isComplete = (status: StatusView): boolean =>
       status.configuration.version > 0 && absentNodes(status).length === 0;
@@ -150,7 +154,9 @@ export const clusterStart: Command = {
     refuseOtherMaintenance(status);
     // An interrupted stop leaves all nodes in standby, and only the operator knows which of them are fit for service.
     if (status.nodes.every(({ standby }) => standby))
-      context.terminal.note(`All nodes are in standby. To run the services: ${context.program} unstandby NODE...`);
+      context.terminal.note(
+        marked`All nodes are in standby. To run the services: [[${context.program} unstandby NODE...]]`,
+      );
     return runChange(context, options, {
       ask: (wait) => context.api().maintenance({ on: false, ...WHOLE_CLUSTER }, wait),
       next: 'status',

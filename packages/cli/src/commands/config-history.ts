@@ -1,6 +1,6 @@
 /** `config history`, `config diff` and `config rollback`: list, compare and roll back to previous configurations. */
 
-import { printable } from '@nyx/foundation';
+import { marked, printable } from '@nyx/foundation';
 import type { Command } from '../command.ts';
 import { DRAFT_OPTIONS, submitDraft } from '../draft.ts';
 import { EXIT } from '../exit-code.ts';
@@ -13,7 +13,7 @@ import { UsageError } from '../usage-error.ts';
 /** Parses a configuration version number. Throws a {@link UsageError} for invalid input. */
 export function versionIn(text: string): number {
   if (/^[1-9]\d{0,8}$/.test(text)) return Number(text);
-  throw new UsageError(`Invalid version number: ${text}.`, 'List the versions: nyxctl config history');
+  throw new UsageError(`Invalid version number: ${text}.`, marked`List the versions: [[nyxctl config history]]`);
 }
 
 export const configHistory: Command = {
@@ -21,7 +21,7 @@ export const configHistory: Command = {
   options: {},
   details: [
     'Every node keeps a limited number of versions. The WHY column shows the --reason of the change, or else its source.',
-    'Version numbers have gaps because turning standby, stop or maintenance mode on or off also creates a version. To see those changes: nyxctl events',
+    marked`Version numbers have gaps because turning standby, stop or maintenance mode on or off also creates a version. To see those changes: [[nyxctl events]]`,
   ],
   examples: ['nyxctl config history'],
   async run(context) {

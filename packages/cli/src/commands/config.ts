@@ -1,6 +1,6 @@
 import { withVersion } from '@nyx/config';
 import type { ConfigurationCheck } from '@nyx/contract';
-import { isNyxError, NyxError } from '@nyx/foundation';
+import { isNyxError, marked, NyxError } from '@nyx/foundation';
 import { updateFile } from '@nyx/foundation/files';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { CONFIGURATION_FILE, MANAGER_SILENT } from '../configuration-file.ts';
@@ -88,7 +88,7 @@ function printCheck(context: CommandContext, origin: string, { check, leftOut, n
   if (check.valid) terminal.print(`${terminal.styles.good('✓')} ${origin} is valid${also}.`);
   else terminal.print(`${terminal.styles.bad('✗')} ${origin} has ${counted(errors, 'error')}${also}.`);
   if (leftOut !== null) terminal.note(terminal.noteStyles.dim(`${leftOut[0]?.toUpperCase()}${leftOut.slice(1)}.`));
-  if (check.valid && next !== null) terminal.print(terminal.styles.dim(`Next: ${context.program} ${next}`));
+  if (check.valid && next !== null) terminal.print(terminal.styles.dim(marked`Next: [[${context.program} ${next}]]`));
 }
 
 export const configCheck: Command = {

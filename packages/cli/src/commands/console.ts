@@ -1,6 +1,6 @@
 /** `console`: prints a one-time sign-in link for the web console. */
 import type { StatusView } from '@nyx/contract';
-import { NyxError } from '@nyx/foundation';
+import { marked, NyxError } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
 import { restrictedHostOf } from '../listener-address.ts';
@@ -27,7 +27,7 @@ export const consoleLink: Command = {
   details: [
     `The link signs in as USER (default: ${USER_DEFAULT}). It works once and expires after five minutes. Anyone who has the link can use it.`,
     'On the node that has a floating address, the link uses that address, and the page then continues through a failover.',
-    'The browser shows a warning unless the node has a site certificate (nyxctl certificate install). Before you continue, ' +
+    marked`The browser shows a warning unless the node has a site certificate (\`nyxctl certificate install\`). Before you continue, ` +
       "compare the certificate's fingerprint in the browser with the one shown here.",
   ],
   examples: ['nyxctl console', 'nyxctl console alice'],

@@ -2,7 +2,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { CommandAnswer, Wait } from '@nyx/api/client';
 import type { StatusView } from '@nyx/contract';
-import { isNyxError, listedInFull, NyxError } from '@nyx/foundation';
+import { isNyxError, listedInFull, marked, NyxError } from '@nyx/foundation';
 import { CHANGE_OPTIONS, printMoves, STOP_SERVICES, TIMEOUT_DEFAULT_MS, waitOf } from '../change.ts';
 import type { Command, CommandContext } from '../command.ts';
 import { durationOption } from '../duration-option.ts';
@@ -71,7 +71,7 @@ function printHandover(context: CommandContext, outcome: NonNullable<CommandAnsw
   printMoves(context, { ...outcome, moved: outcome.moved.filter((move) => !unseen.includes(move)) });
   if (unseen.length === 0) return;
   context.terminal.print(`Stopped on this node: ${listedInFull(unseen.map(({ resource }) => resource))}.`);
-  context.terminal.print('To check that the resources failed over, run on another node: nyxctl status');
+  context.terminal.print(marked`To check that the resources failed over, run on another node: [[nyxctl status]]`);
 }
 
 /** Lists the unmanaged resources that keep running on this node. */
@@ -89,8 +89,8 @@ export const daemonStop: Command = {
   options: { yes: STOP_SERVICES, ...CHANGE_OPTIONS },
   details: [
     'Resources stop on this node and start on other nodes where possible. Then nyxd exits. The peers know that the shutdown was ' +
-      'clean and do not fence the node. It rejoins at the next boot or with `systemctl start nyxd`.',
-    'If no other node can run a service, the command is refused unless you pass --yes. `systemctl stop nyxd` always ' +
+      marked`clean and do not fence the node. It rejoins at the next boot or with \`systemctl start nyxd\`.`,
+    marked`If no other node can run a service, the command is refused unless you pass --yes. \`systemctl stop nyxd\` always ` +
       'proceeds, and warns all logged-in users.',
   ],
   examples: ['nyxctl daemon stop --timeout 5min'],

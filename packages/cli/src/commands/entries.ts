@@ -6,7 +6,7 @@
 import { dataResources, readConfiguration, SETTINGS } from '@nyx/config';
 import { applyEntryChange, constraintWords, type Noun, originOfChange } from '@nyx/config/editing';
 import type { EntryChange, NamedEntryChange } from '@nyx/contract';
-import { printable } from '@nyx/foundation';
+import { marked, printable } from '@nyx/foundation';
 import type { Command, CommandContext, GivenOptions, OptionDescriptions } from '../command.ts';
 import { confirmPrompt, DRAFT_OPTIONS, submitDraft } from '../draft.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
@@ -233,15 +233,12 @@ export const nodeAdd: Command = {
 export const nodeSet = setting(NODE);
 export const nodeUnset = unsetting(NODE);
 
-/**
- * Makes `command` test the device that it has changed. The change is committed by then, so the test does not affect the exit
- * code.
- */
+/** Makes `command` test the device that it has changed. The change is committed by then, and stays. */
 const testingDevice = (command: Command): Command => ({
   ...command,
   details: [
     ...command.details,
-    'Afterwards the command tests the device as nyxctl fence-device test does, except with --json or --no-wait. A failed test does not undo the change or affect the exit code.',
+    marked`Afterwards the command tests the device as \`nyxctl fence-device test\` does, except with --json or --no-wait. If the test fails, the change stays, and the exit code is 1.`,
   ],
   async run(context, given, options) {
     const code = await command.run(context, given, options);
@@ -253,12 +250,14 @@ const testingDevice = (command: Command): Command => ({
       .testDevice(device)
       .catch(() => null);
     for (const line of report ? attemptLines(report) : []) terminal.print(line);
-    if (!report?.works)
-      terminal.note(
-        `${printable(device)} is configured, but has not passed its test. Repeat the test: ${program} fence-device test ${printable(device)}`,
-      );
-    else if (code === EXIT.done) terminal.print(terminal.styles.dim(`Next: ${program} status`));
-    return code;
+    if (report?.works) {
+      if (code === EXIT.done) terminal.print(terminal.styles.dim(marked`Next: [[${program} status]]`));
+      return code;
+    }
+    terminal.note(
+      marked`${printable(device)} is configured, but has not passed its test. Repeat the test: [[${program} fence-device test ${printable(device)}]]`,
+    );
+    return code === EXIT.done ? EXIT.failed : code;
   },
 });
 
@@ -281,7 +280,7 @@ export const alertAdd: Command = {
   details: [
     'KIND is mattermost or webhook (with webhook=ADDRESS), mail (with recipients=[ADDRESS,...]), or ocf for an alert agent (with program=PATH).',
     'By default, an alert is sent when a service goes down or recovers, and when redundancy is lost or restored; an ocf alert ' +
-      'agent receives fencing, node and operation events instead. To choose other kinds of events, use events=[...]. For Japanese alerts, add language=ja. To send a test message: nyxctl alert test ALERT',
+      marked`agent receives fencing, node and operation events instead. To choose other kinds of events, use events=[...]. For Japanese alerts, add language=ja. To send a test message: [[nyxctl alert test ALERT]]`,
   ],
   examples: [
     "nyxctl alert add chat mattermost webhook='{ secret: mattermost }'",
@@ -311,7 +310,7 @@ function givenConstraint(text: string): string {
 function existingConstraint(document: string, given: string): string {
   const text = given.includes(' ') ? givenConstraint(given) : constraintWords(document)[Number(given) - 1];
   if (text !== undefined) return text;
-  throw new UsageError(`Unknown constraint number ${given}.`, 'List the constraints: nyxctl constraint list');
+  throw new UsageError(`Unknown constraint number ${given}.`, marked`List the constraints: [[nyxctl constraint list]]`);
 }
 
 export const constraintAdd: Command = {
@@ -383,9 +382,9 @@ const banCommand = (verb: 'ban' | 'unban', details: string): Command => ({
 export const ban = banCommand(
   'ban',
   'Adds the constraint "locate RESOURCE avoid NODE score must". Until unban, the resource never runs on NODE, even if no ' +
-    'other node is left. To move a resource once: nyxctl move RESOURCE',
+    marked`other node is left. To move a resource once: [[nyxctl move RESOURCE]]`,
 );
 export const unban = banCommand(
   'unban',
-  'Removes the constraint that ban added. To list the bans: nyxctl constraint list',
+  marked`Removes the constraint that ban added. To list the bans: [[nyxctl constraint list]]`,
 );

@@ -3,7 +3,7 @@
  * alerts.
  */
 import type { TestReport } from '@nyx/contract';
-import { printable } from '@nyx/foundation';
+import { marked, printable, printableMessage } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { showResult } from '../output.ts';
@@ -11,7 +11,7 @@ import { formatTable } from '../screens/table.ts';
 
 /** Returns one line for each attempt of a test. */
 export const attemptLines = ({ attempts }: TestReport): readonly string[] =>
-  attempts.map(({ works, message }) => `${works ? 'works' : 'FAILS'}  ${printable(message)}`);
+  attempts.map(({ works, message }) => `${works ? 'works' : 'FAILS'}  ${printableMessage(message)}`);
 
 function printReport(context: CommandContext, report: TestReport): ExitCode {
   showResult(context, report, attemptLines(report));
@@ -57,7 +57,7 @@ export const fenceTest: Command = {
   options: {},
   details: [
     'Every node that would use the device queries the power status of its targets. No node is powered off. ' +
-      'For a real test: nyxctl failover test',
+      marked`For a real test: [[nyxctl failover test]]`,
   ],
   examples: ['nyxctl fence-device test power-primary'],
   run: async (context, [device = '']) => printReport(context, await context.api().testDevice(device)),

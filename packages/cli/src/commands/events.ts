@@ -1,7 +1,7 @@
 /** `events`: prints the event log with each event's cause, either once or continuously. */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { EventFilter, JournalEntry } from '@nyx/contract';
-import { isNyxError, printable } from '@nyx/foundation';
+import { isNyxError, printableMessage } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { HISTORY_OPTIONS, historyFilter } from '../history-options.ts';
@@ -95,7 +95,7 @@ export const events: Command = {
     if (entries.length === 0 && !asJson) context.terminal.note('No matching events.');
     if (manager.state === 'joining' || manager.state === 'refused') {
       context.terminal.note(
-        `This node is not a cluster member now, so its event log lacks newer events. Current state: ${printable(manager.reason)}`,
+        `This node is not a cluster member now, so its event log lacks newer events. Current state: ${printableMessage(manager.reason)}`,
       );
     }
     if (entries.length < found.length && !asJson) {

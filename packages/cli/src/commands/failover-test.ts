@@ -5,7 +5,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { ApiClient } from '@nyx/api/client';
 import { describeFailoverStep, type FailoverStep, type JournalEntry, type StatusView } from '@nyx/contract';
-import { describeDuration, listed, NyxError, printable } from '@nyx/foundation';
+import { describeDuration, listed, marked, NyxError, printable } from '@nyx/foundation';
 import {
   type ServiceWatch,
   serviceAddress,
@@ -86,7 +86,7 @@ function chosenNode(status: StatusView, given: string | undefined): string {
     const services = listed([...new Set(inMaintenance.map(({ id, group }) => group ?? id))]);
     throw refusal(
       `${services} would not fail over in maintenance mode`,
-      'End maintenance mode first: nyxctl maintenance off',
+      marked`End maintenance mode first: [[nyxctl maintenance off]]`,
     );
   }
   if (given !== undefined) {
@@ -124,7 +124,7 @@ function checkTestPossible(status: StatusView, node: string, program: string): v
   if (!status.fencing.enabled)
     throw refusal(
       `the cluster has no fencing, so it cannot power off ${node}`,
-      `Add a fence device or a witness first. To test only a switchover: ${program} standby ${node}`,
+      marked`Add a fence device or a witness first. To test only a switchover: [[${program} standby ${node}]]`,
     );
   const gap = status.takeoverGaps?.find((each) => each.node === node && !each.uncertain);
   if (gap) throw refusal(`no other node can take over ${listed(gap.resources)}: ${gap.why}`);
@@ -132,7 +132,7 @@ function checkTestPossible(status: StatusView, node: string, program: string): v
   const other = status.nodes.find((each) => each.name !== node && isThere(each))?.name ?? 'another node';
   throw refusal(
     `the test would power off ${node}, where this command is running`,
-    `Run it on ${other}: ${program} failover test`,
+    marked`Run it on ${other}: [[${program} failover test]]`,
   );
 }
 
@@ -294,8 +294,8 @@ async function carryOut(context: CommandContext, plan: Plan, timeoutMs: number):
       throw failure(
         givenUp.message,
         plan.usesWatchdog
-          ? `A real failover from ${node} needs an operator until its watchdog works. Check nyxctl witness status, and repeat the test.`
-          : 'A real failover would fail too. Fix the fence device, run nyxctl cleanup, and repeat the test.',
+          ? marked`A real failover from ${node} needs an operator until its watchdog works. Check \`nyxctl witness status\`, and repeat the test.`
+          : marked`A real failover would fail too. Fix the fence device, run \`nyxctl cleanup\`, and repeat the test.`,
       );
     const down = outcome.blocked.filter(({ wasBefore }) => !wasBefore);
     const [blocked] = down;
@@ -350,8 +350,8 @@ function printResult({ terminal, program }: CommandContext, findings: FailoverTe
   terminal.print(
     dim(
       rejoined
-        ? `Failover in the other direction, to ${node}, was not part of this test. To test it while another node runs the services, run on ${node}: nyxctl failover test`
-        : `Next: ${program} status`,
+        ? marked`Failover in the other direction, to ${node}, was not part of this test. To test it while another node runs the services, run on ${node}: [[nyxctl failover test]]`
+        : marked`Next: [[${program} status]]`,
     ),
   );
 }
@@ -362,7 +362,7 @@ async function printUnmeasured({ api, terminal, program }: CommandContext, node:
   const devices = others.flatMap(({ device, isMeasured }) => (isMeasured ? [] : device));
   if (devices.length === 0) return;
   terminal.print(
-    `The test did not use ${listed(devices)}. Put ${node} in standby, then run: ${program} fence-device measure ${node}`,
+    marked`The test did not use ${listed(devices)}. Put ${node} in standby, then run: [[${program} fence-device measure ${node}]]`,
   );
 }
 
@@ -380,7 +380,7 @@ export const failoverTest: Command = {
     'With a witness, a node without a fence device is reset by its watchdog instead. The test measures how long the reset takes, ' +
       'which usually shortens later failovers from that node.',
     'Recovery from a real crash takes longer than this test: the failure must be detected first, and a two-node cluster may delay ' +
-      'fencing. `nyxctl status` shows the delay.',
+      marked`fencing. \`nyxctl status\` shows the delay.`,
     'The service is probed ten times per second from the host that runs the command. Without --ask, the command uses an address ' +
       'under `clients` in the configuration, or else a floating address that responds.',
   ],
@@ -416,7 +416,9 @@ async function serveAgain(context: CommandContext, { node, services }: Plan, tim
     const code = exitCodeOfOutcome(outcome);
     if (!outcome || code === EXIT.done) continue;
     printMoves(context, outcome);
-    context.terminal.note(`The move of ${service} back to ${node} has not succeeded. Check: ${context.program} status`);
+    context.terminal.note(
+      marked`The move of ${service} back to ${node} has not succeeded. Check: [[${context.program} status]]`,
+    );
     return code;
   }
   context.terminal.print(

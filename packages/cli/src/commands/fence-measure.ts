@@ -3,7 +3,7 @@
  * level that works, and the turns of a fence race stay long until every level has been measured.
  */
 import type { ApiClient } from '@nyx/api/client';
-import { describeDuration, listedInFull, NyxError } from '@nyx/foundation';
+import { describeDuration, listedInFull, marked, NyxError } from '@nyx/foundation';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { confirmAction, YES } from '../confirmation.ts';
 import { durationOption } from '../duration-option.ts';
@@ -37,10 +37,10 @@ async function checkPossible({ api, program }: CommandContext, node: string): Pr
   if (seenBy === node)
     throw refusal(
       `the measurement would power off ${node}, where this command is running`,
-      `On another node, run: ${program} fence-device measure ${node}`,
+      marked`On another node, run: [[${program} fence-device measure ${node}]]`,
     );
   if (nodes.some(({ name, state }) => name === node && state === 'online'))
-    throw refusal(`${node} is not in standby`, `Put it in standby first: ${program} standby ${node}`);
+    throw refusal(`${node} is not in standby`, marked`Put it in standby first: [[${program} standby ${node}]]`);
 }
 
 async function agree(
@@ -68,7 +68,8 @@ async function measure(context: CommandContext, node: string, device: string, ti
   if (outcome?.settled !== true)
     throw new NyxError('NYX_API_TIMED_OUT', `Timed out waiting for ${device} to power off ${node}.`);
   const aborted = (await api.events(acceptance.seq)).events.find(({ data }) => data.endsFailoverTest === true);
-  if (aborted) throw failure(aborted.message, 'Fix the fence device, run nyxctl cleanup, and measure it again.');
+  if (aborted)
+    throw failure(aborted.message, marked`Fix the fence device, run \`nyxctl cleanup\`, and measure it again.`);
   try {
     for await (const { nodes, settled, fencing } of api.followStatus(stop)) {
       const isBack = nodes.some(({ name, state }) => name === node && (state === 'standby' || state === 'online'));
@@ -117,7 +118,7 @@ export const fenceMeasure: Command = {
     terminal.print(
       devices.length === 0
         ? `Every fence device of ${node} has been measured.`
-        : terminal.styles.dim(`Next: ${program} unstandby ${node}`),
+        : terminal.styles.dim(marked`Next: [[${program} unstandby ${node}]]`),
     );
     return EXIT.done;
   },

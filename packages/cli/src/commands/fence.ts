@@ -1,5 +1,5 @@
 /** `node fence` and `node power-on`. Fencing interrupts services, so its node name must be given twice. */
-import { NyxError } from '@nyx/foundation';
+import { marked, NyxError } from '@nyx/foundation';
 import { CHANGE_OPTIONS, runChange } from '../change.ts';
 import type { Command } from '../command.ts';
 import { UsageError } from '../usage-error.ts';
@@ -17,7 +17,7 @@ export const fence: Command = {
     if (confirm === null) {
       throw new UsageError(
         `Fencing ${node} takes effect immediately, without stopping its resources first.`,
-        `To confirm: nyxctl node fence ${node} --confirm=${node}`,
+        marked`To confirm: [[nyxctl node fence ${node} --confirm=${node}]]`,
       );
     }
     if (confirm !== node) {

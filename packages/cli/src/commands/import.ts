@@ -6,7 +6,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { resolveHostNames } from '@nyx/doctor/this-host';
-import { NyxError } from '@nyx/foundation';
+import { marked, NyxError, withoutCommandMarks } from '@nyx/foundation';
 import { createFile, ensureOwnDirectory, replaceFile } from '@nyx/foundation/files';
 import type { ImportedCluster } from '@nyx/import';
 import { formatKeyFile, generateKey } from '@nyx/membership/key-file';
@@ -45,7 +45,7 @@ async function readBackup(path: string): Promise<Source> {
   if (cib === null)
     throw new NyxError(
       'NYX_CLI_FILE_UNREADABLE',
-      `${path} does not contain cib.xml. Use an archive made by "pcs config backup".`,
+      marked`${path} does not contain cib.xml. Use an archive made by \`pcs config backup\`.`,
     );
   return { cib, corosync: await textOf('corosync.conf') };
 }
@@ -59,7 +59,7 @@ async function readSource(named: string | undefined, options: GivenOptions): Pro
   }
   const beside = corosync ?? (existsSync(COROSYNC_CONF) ? readFileSync(COROSYNC_CONF, 'utf8') : null);
   if (named !== undefined) return { cib: readInputFile(named), corosync };
-  const remedy = 'Start Pacemaker on this host, or specify a CIB file: nyxctl import cib.xml';
+  const remedy = marked`Start Pacemaker on this host, or specify a CIB file: [[nyxctl import cib.xml]]`;
   return { cib: await readRunningCib(remedy), corosync: beside };
 }
 
@@ -68,7 +68,7 @@ async function write(directory: string, { document, secrets }: ImportedCluster, 
     await ensureOwnDirectory(directory);
     await ensureOwnDirectory(join(directory, 'secrets'));
     for (const [name, value] of secrets) await replaceFile(join(directory, 'secrets', name), value);
-    await replaceFile(join(directory, 'report.txt'), report);
+    await replaceFile(join(directory, 'report.txt'), withoutCommandMarks(report));
     await createFile(join(directory, 'nyx.yaml'), document);
   } catch (cause) {
     throw new NyxError('NYX_CLI_FILE_NOT_WRITTEN', `Cannot write ${directory}: ${(cause as Error).message}.`, {
@@ -159,12 +159,13 @@ async function startObserving(context: CommandContext, options: GivenOptions): P
   if (context.isRemote) throw new UsageError('import must run on the host itself and does not work with --url.');
   if (options.has('details')) return showDetails(context, options);
   const isResumed = ownConfiguration()?.observing !== undefined;
-  if (isResumed) terminal.note(`The cluster is already imported. ${program} adopt imports any later changes.`);
+  if (isResumed)
+    terminal.note(marked`The cluster is already imported. \`${program} adopt\` imports any later changes.`);
   const result = isResumed ? { complete: true } : await installObserver(context, options);
   context.result(result);
   if (!result.complete) {
     terminal.print('Nothing was changed. Fix the causes in Pacemaker, and repeat the command.');
-    terminal.print(`To edit the converted configuration instead: ${program} import --beside`);
+    terminal.print(marked`To edit the converted configuration instead: [[${program} import --beside]]`);
     return EXIT.failed;
   }
   const { status } = await startOwnNode(
@@ -173,7 +174,7 @@ async function startObserving(context: CommandContext, options: GivenOptions): P
     ({ manager }) => manager.state !== 'down',
     () =>
       new NyxError('NYX_API_TIMED_OUT', 'nyxd is not responding.', {
-        remedy: 'Check the log: journalctl -u nyxd -n 20',
+        remedy: marked`Check the log: [[journalctl -u nyxd -n 20]]`,
       }),
   );
   terminal.print('Nyx runs beside Pacemaker, which still manages the resources.');
@@ -182,7 +183,7 @@ async function startObserving(context: CommandContext, options: GivenOptions): P
     const created = await createInvitation(context);
     context.result({ ...result, ...created });
     await printInvitation(context, created);
-  } else terminal.print(`Next: ${program} adopt`);
+  } else terminal.print(marked`Next: [[${program} adopt]]`);
   return EXIT.done;
 }
 
@@ -193,14 +194,14 @@ export const importCommand: Command = {
     'accept-data-loss': { help: 'Import replicated or shared data although the cluster has no fencing' },
     'time-zone': { value: 'NAME', help: "Time zone of the Pacemaker hosts, such as Asia/Tokyo (default: this host's)" },
     out: { value: 'DIRECTORY', help: `Only write nyx.yaml, report.txt and the secrets there (default: ${DIRECTORY})` },
-    beside: { help: 'Only write the files, for a Nyx that observes Pacemaker until nyxctl adopt' },
+    beside: { help: marked`Only write the files, for a Nyx that observes Pacemaker until \`nyxctl adopt\`` },
     details: { help: 'Print the full report, and do not start Nyx' },
     ...PREFLIGHT_OPTIONS,
   },
   details: [
     'On a node of a running Pacemaker cluster, the command converts the configuration, starts Nyx as an observer, and prints an ' +
-      'invitation for nyxctl join on the next node. Pacemaker is not changed, and manages the resources until nyxctl adopt.',
-    'With FILE, --out or --beside, it only writes files. FILE is a CIB, such as cib.xml, or an archive made by pcs config backup.',
+      marked`invitation for \`nyxctl join\` on the next node. Pacemaker is not changed, and manages the resources until \`nyxctl adopt\`.`,
+    marked`With FILE, --out or --beside, it only writes files. FILE is a CIB, such as cib.xml, or an archive made by \`pcs config backup\`.`,
     'Every CIB element and attribute, and every key of corosync.conf, is either converted, changed with a stated reason, or reported as a blocker. ' +
       "If Pacemaker's crm_simulate is installed, the command then simulates the loss of one and two nodes with both cluster managers, and reports any difference in placement.",
   ],

@@ -1,7 +1,7 @@
 /** `invitation`: manage the invitations with which other hosts can join the cluster. */
 import { isIPv6 } from 'node:net';
 import { hostname } from 'node:os';
-import { hasCredential, listed } from '@nyx/foundation';
+import { hasCredential, listed, marked } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { nameOrValue } from '../credential-argument.ts';
 import { EXIT } from '../exit-code.ts';
@@ -48,7 +48,7 @@ export async function printInvitation(
   );
   terminal.print(created.invitation);
   if (created.replaces !== null) await adviseOnReplacement(context, created.replaces);
-  terminal.note(terminal.noteStyles.dim(`Next, on the joining host: nyxctl join ${created.address}`));
+  terminal.note(terminal.noteStyles.dim(marked`Next, on the joining host: [[nyxctl join ${created.address}]]`));
 }
 
 /** A device that still controls the old host would report a successful fencing while the new host keeps running. */
@@ -59,7 +59,7 @@ async function adviseOnReplacement(context: CommandContext, node: string): Promi
   terminal.note(`The new host will replace ${node}. Keep the old host off until the join has finished.`);
   if (devices.length > 0)
     terminal.note(
-      `Before the join, make sure that ${listed(devices)} will fence the new host: ${program} fence-device set DEVICE KEY=VALUE`,
+      marked`Before the join, make sure that ${listed(devices)} will fence the new host: [[${program} fence-device set DEVICE KEY=VALUE]]`,
     );
 }
 
@@ -93,7 +93,7 @@ export const invitationRemove: Command = {
   takesCredential: true,
   options: {},
   details: [
-    'INVITATION is an ID from nyxctl invitation list, the invitation itself, or - to read it from stdin. A host that has already joined remains a node.',
+    marked`INVITATION is an ID from \`nyxctl invitation list\`, the invitation itself, or - to read it from stdin. A host that has already joined remains a node.`,
   ],
   examples: ['nyxctl invitation remove 3fa85f64'],
   async run(context, [argument = '']) {
@@ -105,7 +105,7 @@ export const invitationRemove: Command = {
     terminal.print(
       changed ? `Withdrew invitation ${name}.` : `unchanged: there is no invitation ${which}, so nothing was withdrawn`,
     );
-    if (!changed) terminal.note(`List the invitations: ${program} invitation list`);
+    if (!changed) terminal.note(marked`List the invitations: [[${program} invitation list]]`);
     return EXIT.done;
   },
 };

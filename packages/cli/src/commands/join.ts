@@ -5,7 +5,7 @@ import { createApiClient, type Invitation, parseInvitation } from '@nyx/api/clie
 import type { LinkCandidate } from '@nyx/config/joining';
 import type { NodeFiles, NodeStatus, StatusView } from '@nyx/contract';
 import { kindOfProblem } from '@nyx/contract/problem-kinds';
-import { isNyxError, listed, NyxError, type NyxErrorCode, withoutPeriod } from '@nyx/foundation';
+import { isNyxError, listed, marked, NyxError, type NyxErrorCode, withoutPeriod } from '@nyx/foundation';
 import { TIMEOUT_DEFAULT_MS } from '../change.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { durationOption } from '../duration-option.ts';
@@ -74,7 +74,7 @@ async function askToJoin(context: CommandContext, address: string, options: Give
 /** Rewords API errors for a joining host. Their default remedies are about API tokens and would not help. */
 function toJoinError(error: unknown, address: string): unknown {
   if (!isNyxError(error)) return error;
-  const again = 'create a new invitation with: nyxctl invitation create';
+  const again = marked`create a new invitation with: [[nyxctl invitation create]]`;
   switch (error.code) {
     case 'NYX_API_UNAUTHENTICATED':
       return new NyxError('NYX_API_INVITATION_OVER', `${address} does not recognize this invitation.`, {
@@ -102,8 +102,10 @@ async function installNode(address: string, { name, files, isReplacement }: Admi
   } catch (error) {
     if (!isNyxError(error)) throw error;
     const { code, message, remedy, data } = error;
-    const cancel = isReplacement ? '' : ` To cancel the join instead, run on ${address}: nyxctl node remove ${name}`;
-    const goOn = `Then run nyxctl join ${address} again with the same invitation.${cancel}`;
+    const cancel = isReplacement
+      ? ''
+      : marked` To cancel the join instead, run on ${address}: [[nyxctl node remove ${name}]]`;
+    const goOn = marked`Then run \`nyxctl join ${address}\` again with the same invitation.${cancel}`;
     throw new NyxError(code, message, { remedy: `${remedy}. ${goOn}`.replace('..', '.'), data, cause: error });
   }
 }
@@ -117,8 +119,8 @@ function refuseOwnCluster(): void {
   if (own === null || own.nodes.length > 1) return;
   throw memberError(
     `${memberSentence(own.cluster)} It is the only node.`,
-    'To add another host to this cluster, run nyxctl join ADDRESS on that host. ' +
-      `Only if this cluster and its services are not needed, erase it, and repeat the command: ${RESET_NODE_COMMAND}`,
+    marked`To add another host to this cluster, run \`nyxctl join ADDRESS\` on that host. ` +
+      marked`Only if this cluster and its services are not needed, erase it, and repeat the command: [[${RESET_NODE_COMMAND}]]`,
   );
 }
 
@@ -155,7 +157,7 @@ function notJoined(status: StatusView | null): NyxError {
   // A node that reaches a peer has not been removed.
   const reset = links.some(({ state }) => state === 'up')
     ? ''
-    : ` Only if this host has since been removed from the cluster, reset it, and repeat the command: ${RESET_NODE_COMMAND}`;
+    : marked` Only if this host has since been removed from the cluster, reset it, and repeat the command: [[${RESET_NODE_COMMAND}]]`;
   return new NyxError(
     'NYX_API_TIMED_OUT',
     isCut
@@ -163,8 +165,8 @@ function notJoined(status: StatusView | null): NyxError {
       : `This host was added to the cluster, but has not finished joining: ${reason}.`,
     {
       remedy: isCut
-        ? `Check that no firewall blocks ${ownPorts()} between the hosts, then run: nyxctl links.${reset}`
-        : 'Check nyxctl status and the log: journalctl -u nyxd -n 20',
+        ? marked`Check that no firewall blocks ${ownPorts()} between the hosts, then run: [[nyxctl links]].${reset}`
+        : marked`Check \`nyxctl status\` and the log: [[journalctl -u nyxd -n 20]]`,
     },
   );
 }
@@ -176,7 +178,7 @@ export const join: Command = {
     'ADDRESS is the address of the node that created the invitation, with :PORT unless that is 2224. The command prompts for the invitation or reads it from stdin, ' +
       'then fetches the cluster key, secrets and configuration from that node. Links use the networks that all nodes share. ' +
       'Existing files are never overwritten. If the command is interrupted, run it again to resume.',
-    'With an invitation from nyxctl invitation create --replace, this host takes the place of that node, and then rotates the cluster key.',
+    marked`With an invitation from \`nyxctl invitation create --replace\`, this host takes the place of that node, and then rotates the cluster key.`,
     PREFLIGHT_DETAILS,
   ],
   examples: ['nyxctl join 10.77.1.1', 'nyxctl join 10.77.1.1 < invitation'],
@@ -204,8 +206,8 @@ export const join: Command = {
       terminal.print(`${status.seenBy} has joined. Nyx only observes the resources of Pacemaker.`);
       terminal.print(
         missing.length > 0
-          ? `Next, for ${listed(missing.map(({ name }) => name))}: ${program} invitation create`
-          : `Next: ${program} adopt`,
+          ? marked`Next, for ${listed(missing.map(({ name }) => name))}: [[${program} invitation create]]`
+          : marked`Next: [[${program} adopt]]`,
       );
       return EXIT.done;
     }
@@ -233,8 +235,10 @@ export const join: Command = {
     );
     if (unfenced?.nextStep) terminal.print(`No fence device is configured yet. ${unfenced.nextStep.text}`);
     else if (names.length === 2 && status.fencing.devices.length === 0 && !status.witness)
-      terminal.print(`No resource starts yet. Next: ${program} fence-device add --help, or ${program} witness add URL`);
-    else terminal.print(terminal.styles.dim(`Next: ${program} status`));
+      terminal.print(
+        marked`No resource starts yet. Next: [[${program} fence-device add --help]]. Or add a witness: [[${program} witness add URL]]`,
+      );
+    else terminal.print(terminal.styles.dim(marked`Next: [[${program} status]]`));
     return EXIT.done;
   },
 };

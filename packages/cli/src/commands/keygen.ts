@@ -1,7 +1,7 @@
 /** `key generate`: generates the cluster key that all nodes share. The key is written to a file and never printed. */
 
 import { dirname, resolve } from 'node:path';
-import { NyxError } from '@nyx/foundation';
+import { marked, NyxError } from '@nyx/foundation';
 import { createDirectories, createFile, replaceFile } from '@nyx/foundation/files';
 import { formatKeyFile, generateKey, readKeyFile } from '@nyx/membership/key-file';
 import type { Command } from '../command.ts';
@@ -10,7 +10,7 @@ import { hasClusterState, KEY_FILE } from '../node-files.ts';
 import { memberError, memberSentence, noteMembership, ownConfiguration } from '../own-membership.ts';
 import { UsageError } from '../usage-error.ts';
 
-const ROTATION_ADVICE = 'To replace the key on all nodes, run: nyxctl key rotate';
+const ROTATION_ADVICE = marked`To replace the key on all nodes, run: [[nyxctl key rotate]]`;
 
 /** True if a cluster has run with this key file. A node with a new key there could no longer reach its peers. */
 const isMembersKey = (path: string): boolean =>
@@ -78,7 +78,9 @@ export const keygen: Command = {
     await writeKeyFile(path, options.has('force'));
     context.terminal.print(`Wrote a new cluster key to ${path}, readable only by its owner.`);
     const copy = `ssh root@NODE install -D -m 0600 /dev/stdin ${resolve(path)} < ${path}`;
-    context.terminal.print(context.terminal.styles.dim(`Next, copy the key to every node, for example: ${copy}`));
+    context.terminal.print(
+      context.terminal.styles.dim(marked`Next, copy the key to every node, for example: [[${copy}]]`),
+    );
     return EXIT.done;
   },
 };

@@ -2,7 +2,7 @@
 
 import { alertSummaries, flowText, isTree, sectionSettings } from '@nyx/config/editing';
 import type { ResourceStatus, StatusView } from '@nyx/contract';
-import { isNyxError, NyxError, printable } from '@nyx/foundation';
+import { isNyxError, marked, NyxError, printable, printableMessage } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
 import { arrivalLines, whyLines } from '../screens/reason-lines.ts';
@@ -17,7 +17,7 @@ type Columns<Item> = Readonly<Record<string, (item: Item) => string | null>>;
 export async function configuredStatus(context: CommandContext): Promise<StatusView> {
   const status = await context.api().status();
   if (status.configuration.version > 0) return status;
-  const message = `This node does not have the cluster state yet: ${printable(status.manager.reason)}`;
+  const message = `This node does not have the cluster state yet: ${printableMessage(status.manager.reason)}`;
   throw new NyxError('NYX_CLUSTER_NOT_READY', message);
 }
 
@@ -90,7 +90,7 @@ export const fenceList = statusListing('devices', ({ fencing }) => fencing.devic
 
 export const alertList = listing(
   'alerts',
-  'Webhook addresses are not shown, because they grant access. To send a test message: nyxctl alert test ALERT',
+  marked`Webhook addresses are not shown, because they grant access. To send a test message: [[nyxctl alert test ALERT]]`,
   async ({ api }) => alertSummaries((await api().configuration()).document),
   {
     ALERT: ({ id }) => id,

@@ -5,7 +5,7 @@
  * effect, so that a compromised key can be rotated while the manager is down.
  */
 import type { ExpectedVotesReport, RingOperations, RingReport } from '@nyx/contract';
-import { isNyxError } from '@nyx/foundation';
+import { isNyxError, marked } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
@@ -70,7 +70,7 @@ export const keyRotate: Command = reportingCommand(
   [
     'All sessions, sign-in links and invitations have ended.',
     'Passwords, API tokens and secrets are still valid. If the old key was exposed, replace them too.',
-    'Remote clients need the new fingerprint: nyxctl certificate fingerprint',
+    marked`Remote clients need the new fingerprint: [[nyxctl certificate fingerprint]]`,
   ],
 );
 
@@ -98,7 +98,7 @@ function printVotes({ terminal }: CommandContext, answer: ExpectedVotesReport): 
   else if (answer.committed) terminal.print(`Expected votes set to ${answer.votes} and saved on every current member.`);
   else
     terminal.note(
-      'The new number of expected votes is not in effect yet because a member has not written it to disk. Check: nyxctl quorum',
+      marked`The new number of expected votes is not in effect yet because a member has not written it to disk. Check: [[nyxctl quorum]]`,
     );
 }
 

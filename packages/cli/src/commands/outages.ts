@@ -1,4 +1,5 @@
 /** `outages`: lists the incidents in which a service was down, or shows one of them. */
+import { marked } from '@nyx/foundation';
 import type { Command } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
 import { HISTORY_OPTIONS, historyFilter } from '../history-options.ts';
@@ -20,7 +21,7 @@ export const outagesCommand: Command = {
     if (id !== undefined && !/^[1-9]\d{0,14}$/.test(id))
       throw new UsageError(
         `Invalid outage ID: ${id}.`,
-        'Use a number from the first column of nyxctl outages, or filter with --resource or --node.',
+        marked`Use a number from the first column of \`nyxctl outages\`, or filter with --resource or --node.`,
       );
     const { filter, status } = await historyFilter(context, options);
     const isFiltered = Object.keys(filter).length > 0;
@@ -38,12 +39,12 @@ export const outagesCommand: Command = {
     if (options.has('json')) for (const outage of outages) context.emit(outage);
     else if (latest) {
       for (const line of outageTable(outages, status.at, terminal)) terminal.print(line);
-      terminal.note(terminal.noteStyles.dim(`For details: nyxctl outages ${latest.id}`));
+      terminal.note(terminal.noteStyles.dim(marked`For details: [[nyxctl outages ${latest.id}]]`));
     } else
       terminal.note(
         isFiltered
           ? 'No matching outages.'
-          : 'This node has no record of outages. For the current state: nyxctl status',
+          : marked`This node has no record of outages. For the current state: [[nyxctl status]]`,
       );
     return EXIT.done;
   },

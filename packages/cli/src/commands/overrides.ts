@@ -1,5 +1,5 @@
 /** `stop`, `start`, `restart` and `maintenance`: operator overrides that stop resources or suspend their management. */
-import { nearestWord } from '@nyx/foundation';
+import { marked, nearestWord } from '@nyx/foundation';
 import { CHANGE_OPTIONS, runChange } from '../change.ts';
 import type { Command, CommandContext } from '../command.ts';
 import { UsageError } from '../usage-error.ts';
@@ -29,7 +29,7 @@ export const stop: Command = overrideCommand('stop', {
 
 export const start: Command = overrideCommand('start', {
   details: [
-    'Undoes nyxctl stop for RESOURCE and all of its members. To retry a resource that has failed: nyxctl cleanup',
+    marked`Undoes \`nyxctl stop\` for RESOURCE and all of its members. To retry a resource that has failed: [[nyxctl cleanup]]`,
   ],
   examples: ['nyxctl start res_nginx'],
 });
@@ -56,7 +56,7 @@ async function scopeOf(
     const near = nearestWord(unknown, [...nodes, ...resources]);
     throw new UsageError(
       `Unknown node or resource "${unknown}".`,
-      near === null ? 'List the names: nyxctl status' : `Did you mean ${near}?`,
+      near === null ? marked`List the names: [[nyxctl status]]` : `Did you mean ${near}?`,
     );
   }
   return {

@@ -5,7 +5,7 @@
 
 import { isPromotable, readConfiguration, replicatedDisks } from '@nyx/config';
 import type { Recovery, StatusView } from '@nyx/contract';
-import { listedInFull, NyxError, printable } from '@nyx/foundation';
+import { listedInFull, marked, NyxError, printable, printableMessage } from '@nyx/foundation';
 import { CHANGE_OPTIONS, runChange, TIMEOUT_DEFAULT_MS, waitOf } from '../change.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { confirmAction, YES } from '../confirmation.ts';
@@ -77,7 +77,7 @@ async function useLocalData(context: CommandContext, options: GivenOptions): Pro
     );
   const status = await api.status();
   requireKnownNames((await api.configuration()).document, status, resources, off);
-  for (const risk of dataRisks(status, resources, off)) terminal.note(printable(risk));
+  for (const risk of dataRisks(status, resources, off)) terminal.note(printableMessage(risk));
   const question = `Continue with the data on ${status.seenBy}, at ${toMinute(status.at)} by its clock?`;
   if (!(await confirmAction(context, options, question))) {
     terminal.note('Nothing was changed.');
@@ -127,7 +127,7 @@ export const recover: Command = {
     if ((await context.api().status()).observing)
       return showResult(context, recovery, [
         'Nyx only observes the resources. Check their recovery in Pacemaker: crm_mon -1',
-        `If a handover was interrupted and a node has died, run: ${program} adopt --undo`,
+        marked`If a handover was interrupted and a node has died, run: [[${program} adopt --undo]]`,
       ]);
     return showResult(context, recovery, recoveryLines(recovery, program, terminal));
   },

@@ -4,7 +4,7 @@ import type { CommandAnswer } from '@nyx/api/client';
 import { editDocument, readValue } from '@nyx/config';
 import { constraintsAbout, constraintWords, entriesIn, entryNames, removal, unknownEntry } from '@nyx/config/editing';
 import type { NodeStatus } from '@nyx/contract';
-import { NyxError } from '@nyx/foundation';
+import { marked, NyxError } from '@nyx/foundation';
 import { waitOf } from '../change.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { confirmPrompt, DRAFT_OPTIONS, submitDraft } from '../draft.ts';
@@ -20,12 +20,12 @@ function refuseUnlessOff(node: NodeStatus, confirmed: string | null): void {
   const { name, state } = node;
   if (PRESENT.has(state)) {
     throw new NyxError('NYX_CLUSTER_NODE_IN_USE', `${name} is still a member of the cluster.`, {
-      remedy: `Stop the node first by running on ${name}: systemctl disable --now nyxd. Then run this command again.`,
+      remedy: marked`Stop the node first by running on ${name}: [[systemctl disable --now nyxd]]. Then run this command again.`,
     });
   }
   if (confirmed !== name) {
     throw new NyxError('NYX_CLUSTER_CONFIRMATION', `${name} is unreachable and may still be running resources.`, {
-      remedy: `If you have verified that the node is powered off: nyxctl node remove ${name} --confirm=${name}`,
+      remedy: marked`If you have verified that the node is powered off: [[nyxctl node remove ${name} --confirm=${name}]]`,
     });
   }
 }
@@ -69,9 +69,9 @@ export const nodeRemove: Command = {
   argumentsUsage: 'NODE',
   options: { confirm: { value: 'NODE', help: 'Confirm that you have verified the node is off' }, ...DRAFT_OPTIONS },
   details: [
-    'The node must have left the cluster (run systemctl disable --now nyxd on it) or be powered off. Constraints that refer to it, ' +
+    marked`The node must have left the cluster (run \`systemctl disable --now nyxd\` on it) or be powered off. Constraints that refer to it, ` +
       'and fence devices with no other target, are removed too.',
-    'To replace a host and keep those settings, run this instead: nyxctl invitation create --replace NODE',
+    marked`To replace a host and keep those settings, run this instead: [[nyxctl invitation create --replace NODE]]`,
   ],
   examples: ['nyxctl node remove beta', 'nyxctl node remove beta --confirm=beta'],
   async run(context, [name = ''], options) {
@@ -98,12 +98,12 @@ export const nodeRemove: Command = {
     terminal.print(
       `${name} still has the cluster key, the secrets and the password hashes. If the host leaves your control:`,
     );
-    terminal.print('  1. Replace the cluster key: nyxctl key rotate');
-    terminal.print('  2. Change the secrets, such as the passwords of fence devices: nyxctl secret set NAME');
-    terminal.print('  3. Set a new password for every user: nyxctl user password USER');
-    terminal.print(`  4. Replace the API tokens that clients have sent to ${name}: nyxctl token list`);
+    terminal.print(marked`  1. Replace the cluster key: [[nyxctl key rotate]]`);
+    terminal.print(marked`  2. Change the secrets, such as the passwords of fence devices: [[nyxctl secret set NAME]]`);
+    terminal.print(marked`  3. Set a new password for every user: [[nyxctl user password USER]]`);
+    terminal.print(marked`  4. Replace the API tokens that clients have sent to ${name}: [[nyxctl token list]]`);
     terminal.print(
-      '  5. Replace a site certificate and its key, and have the old one revoked: nyxctl certificate install --cert FILE --key FILE',
+      marked`  5. Replace a site certificate and its key, and have the old one revoked: [[nyxctl certificate install --cert FILE --key FILE]]`,
     );
     // Warn unless the node left gracefully. If it last ran the cluster alone, it can restart the services from its
     // stored state when it finds its peer powered off, and the cluster can no longer fence it. The cluster guards
@@ -114,7 +114,7 @@ export const nodeRemove: Command = {
       );
     terminal.print(
       terminal.styles.dim(
-        `Before that host joins a cluster again, log in to ${name} and reset it: ${RESET_NODE_COMMAND}`,
+        marked`Before that host joins a cluster again, log in to ${name} and reset it: [[${RESET_NODE_COMMAND}]]`,
       ),
     );
     return code;

@@ -12,7 +12,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { type DocumentEdit, editDocument, placedPrimitives, readConfiguration, replicatedDisks } from '@nyx/config';
 import type { StatusView } from '@nyx/contract';
-import { assert, NyxError, withoutDrbdSecret } from '@nyx/foundation';
+import { assert, marked, NyxError, withoutDrbdSecret } from '@nyx/foundation';
 import { createDirectories, replaceFile } from '@nyx/foundation/files';
 import type { Command } from '../command.ts';
 import { DRAFT_OPTIONS, submitDraft } from '../draft.ts';
@@ -90,7 +90,7 @@ export function replicationAddresses(document: string, link: string): Readonly<R
     );
   }
   if (!/^\d$/.test(link) || nodes.some(({ links }) => links.length <= Number(link)))
-    throw new UsageError(`The cluster has no link ${link}.`, 'List the links: nyxctl links');
+    throw new UsageError(`The cluster has no link ${link}.`, marked`List the links: [[nyxctl links]]`);
   return Object.fromEntries(nodes.map(({ name, links }) => [name, links[Number(link)] ?? '']));
 }
 
@@ -123,7 +123,7 @@ export function requireService(document: string, service: string): void {
     clone?.id,
   ]);
   if (!names.some((name) => name === service))
-    throw new UsageError(`Unknown resource "${service}".`, 'List the resources: nyxctl status');
+    throw new UsageError(`Unknown resource "${service}".`, marked`List the resources: [[nyxctl status]]`);
 }
 
 /** Throws if the cluster would refuse the volume for lack of fencing. Called before anything is written to the disk. */
@@ -281,10 +281,10 @@ export const replicate: Command = {
       terminal.print(
         isInUse
           ? `${name} is already in the configuration.`
-          : `Next, on ${other}: nyxctl replicate DISK ${directory}, with the same options.`,
+          : marked`Next, on ${other}, with the same options: [[nyxctl replicate DISK ${directory}]]`,
       );
       if (replica.awaitsStart)
-        terminal.print(`Next, end any standby of ${seenBy}, and run: nyxctl cleanup ${resource}`);
+        terminal.print(marked`Next, end any standby of ${seenBy}, and run: [[nyxctl cleanup ${resource}]]`);
       context.result(result);
       return EXIT.done;
     }

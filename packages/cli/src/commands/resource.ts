@@ -1,5 +1,5 @@
 /** `move` and `cleanup`: move a resource to another node, and clear recorded failures. */
-import { capitalized, isNyxError, printable, withPeriod } from '@nyx/foundation';
+import { capitalized, isNyxError, printableMessage, withPeriod } from '@nyx/foundation';
 import { CHANGE_OPTIONS, runChange } from '../change.ts';
 import type { Command } from '../command.ts';
 
@@ -43,7 +43,7 @@ export const cleanup: Command = {
     } catch (error) {
       const isStale = isNyxError(error) && error.code === 'NYX_CLUSTER_STALE_REPLICA';
       if (!isStale || terminal.confirm === null || options.has('json')) throw error;
-      terminal.note(withPeriod(capitalized(printable(error.message))));
+      terminal.note(withPeriod(capitalized(printableMessage(error.message))));
       // The remedy says how to keep the data.
       if (!(await terminal.confirm('Give up those writes?'))) throw error;
       return send(true);

@@ -1,5 +1,5 @@
 /** `secret set`, `secret list` and `secret remove`: manage the passwords that the configuration refers to by name. */
-import { isIdentifier, listedInFull, printable } from '@nyx/foundation';
+import { isIdentifier, listedInFull, printable, printableMessage } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
 import { formatTable } from '../screens/table.ts';
@@ -46,7 +46,7 @@ export const secretSet: Command = {
     const result = await context.api().setSecret(name, await askValue(context, name));
     context.result(result);
     terminal.print(result.changed ? `Stored the secret ${name}.` : `unchanged: ${name} already has this value`);
-    for (const paragraph of result.advice) terminal.print(printable(paragraph));
+    for (const paragraph of result.advice) terminal.print(printableMessage(paragraph));
     return EXIT.done;
   },
 };

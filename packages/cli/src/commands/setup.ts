@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { initialDocument, TIMING_PROFILES } from '@nyx/config/joining';
 import { isVirtualMachine } from '@nyx/doctor/this-host';
-import { isIdentifier, listed, NyxError } from '@nyx/foundation';
+import { isIdentifier, listed, marked, NyxError } from '@nyx/foundation';
 import { formatKeyFile, generateKey } from '@nyx/membership/key-file';
 import { TIMEOUT_DEFAULT_MS } from '../change.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
@@ -18,7 +18,7 @@ import { UsageError } from '../usage-error.ts';
 
 const CLUSTER_DEFAULT = 'nyx';
 const OTHER_LINKS =
-  'To choose other links or another order, change them with nyxctl config edit before a second host joins. ' +
+  marked`To choose other links or another order, change them with \`nyxctl config edit\` before a second host joins. ` +
   'In a new setup, pass --link ADDRESS for each link.';
 const VM_TIMING =
   'This host is a virtual machine. With the default timing, a node that is paused for two seconds is fenced. ' +
@@ -66,7 +66,7 @@ export const setup: Command = {
     'Link 0 carries DRBD by default, so dedicated networks come first, then the client LAN, and last the network of the BMCs. The command prints the order and its reasons.',
     'Without --protection, the command asks for one of the following. You can combine the first two later.',
     ...Object.entries(PROTECTIONS).map(([name, { description }]) => `${name}: ${description}`),
-    'To add more hosts, run nyxctl invitation create.',
+    marked`To add more hosts, run \`nyxctl invitation create\`.`,
   ],
   examples: ['nyxctl setup web --protection witness', 'nyxctl setup web --link 10.77.1.1 --link 192.168.2.121'],
   async run(context, [cluster], options) {
@@ -100,7 +100,7 @@ export const setup: Command = {
           'NYX_API_TIMED_OUT',
           `Timed out waiting for the cluster to start: ${last?.manager.reason ?? 'nyxd is not responding'}.`,
           {
-            remedy: 'Check the log: journalctl -u nyxd -n 20. Then run this command again.',
+            remedy: marked`Check the log: [[journalctl -u nyxd -n 20]]. Then run this command again.`,
           },
         ),
     );
@@ -108,7 +108,9 @@ export const setup: Command = {
     const { terminal, program } = context;
     const names = status.nodes.map(({ name }) => name);
     terminal.print(`Cluster ${status.cluster} is running on ${listed(names)}.`);
-    terminal.print(terminal.styles.dim(`Next: ${program} ${names.length === 1 ? 'invitation create' : 'status'}`));
+    terminal.print(
+      terminal.styles.dim(marked`Next: [[${program} ${names.length === 1 ? 'invitation create' : 'status'}]]`),
+    );
     return EXIT.done;
   },
 };

@@ -1,4 +1,3 @@
-/** `standby` and `unstandby`: forbid nodes to run resources, and allow it again. */
 import { CHANGE_OPTIONS, runChange, STOP_SERVICES } from '../change.ts';
 import type { Command, GivenOptions } from '../command.ts';
 import { UsageError } from '../usage-error.ts';

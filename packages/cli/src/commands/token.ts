@@ -1,7 +1,7 @@
 /** `token`: manages the tokens for remote access to the API. */
 
 import type { TokenSummary } from '@nyx/api/client';
-import { hasCredential } from '@nyx/foundation';
+import { hasCredential, marked } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { nameOrValue } from '../credential-argument.ts';
 import { EXIT } from '../exit-code.ts';
@@ -18,12 +18,12 @@ async function printTokenUsage(context: CommandContext, { name, user, role, expi
   terminal.note(`Created token ${name} (user: ${user}, role: ${role}, expires: ${expiryOf(expiresAt)}).`);
   terminal.note('It is not stored and will not be shown again. Save it in a file with mode 0600.');
   if (fingerprint === null) {
-    terminal.note("This node's API is not listening for remote clients. For the reason, run: nyxctl status");
+    terminal.note(marked`This node's API is not listening for remote clients. For the reason, run: [[nyxctl status]]`);
     return;
   }
   terminal.note('To use the token from another host:');
   terminal.note(
-    `  nyxctl status --url https://${seenBy}:2224 --token-file FILE --fingerprint ${fingerprint.replaceAll(':', '')}`,
+    marked`  [[nyxctl status --url https://${seenBy}:2224 --token-file FILE --fingerprint ${fingerprint.replaceAll(':', '')}]]`,
   );
 }
 
@@ -54,7 +54,7 @@ export const tokenCreate: Command = {
     }
     if (!created.changed) {
       context.terminal.note(`unchanged: the token ${name} already exists, and its secret cannot be shown again`);
-      context.terminal.note(`To get a new secret, first run: ${context.program} token remove ${name}`);
+      context.terminal.note(marked`To get a new secret, first run: [[${context.program} token remove ${name}]]`);
       return EXIT.done;
     }
     context.terminal.print(created.token);
@@ -106,7 +106,7 @@ export const tokenRemove: Command = {
     terminal.print(
       changed ? `Revoked token ${name}.` : `unchanged: there is no token ${which}, so nothing was revoked`,
     );
-    if (!changed) terminal.note(`List the tokens: ${program} token list`);
+    if (!changed) terminal.note(marked`List the tokens: [[${program} token list]]`);
     return EXIT.done;
   },
 };

@@ -1,7 +1,7 @@
 /** `user`: manages the users who can sign in, for example to the web console. */
 import { type ApiClient, type CommandAnswer, PASSWORD_LENGTH_MIN } from '@nyx/api/client';
 import type { UserRole } from '@nyx/contract';
-import { NyxError, printable } from '@nyx/foundation';
+import { marked, NyxError, printableMessage } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
 import { parseRole, roleOption } from '../role-option.ts';
@@ -29,7 +29,7 @@ export async function newPassword(terminal: Terminal, name: string): Promise<str
 function report(context: CommandContext, answer: CommandAnswer): void {
   context.result(answer);
   context.terminal.print(answer.acceptance.summary);
-  for (const paragraph of answer.advice) context.terminal.print(printable(paragraph));
+  for (const paragraph of answer.advice) context.terminal.print(printableMessage(paragraph));
 }
 
 const PASSWORD_INPUT = `USER defaults to ${USER_DEFAULT}. The command prompts for the password or reads one line from stdin; the minimum length is ${PASSWORD_LENGTH_MIN} characters.`;
@@ -46,7 +46,7 @@ export const userAdd: Command = {
     const { terminal, program } = context;
     const role = roleOption(options) ?? 'administrator';
     report(context, await context.api().addUser(name, await newPassword(terminal, name), role));
-    terminal.print(terminal.styles.dim(`Next: ${program} console${name === USER_DEFAULT ? '' : ` ${name}`}`));
+    terminal.print(terminal.styles.dim(marked`Next: [[${program} console${name === USER_DEFAULT ? '' : ` ${name}`}]]`));
     return EXIT.done;
   },
 };
@@ -81,7 +81,7 @@ export const userList: Command = {
     const { terminal, program } = context;
     const users = await context.api().users();
     context.result({ users });
-    if (users.length === 0) terminal.print(`There are no users. To create one: ${program} user add`);
+    if (users.length === 0) terminal.print(marked`There are no users. To create one: [[${program} user add]]`);
     else {
       const rows = users.map(({ name, role, passwordSet, createdBy }) => [
         name,
@@ -123,7 +123,7 @@ export const userRemove: Command = {
     else {
       context.result(answer);
       terminal.print(`unchanged: there is no user named ${name}, so nothing was removed`);
-      terminal.note(`List the users: ${program} user list`);
+      terminal.note(marked`List the users: [[${program} user list]]`);
     }
     return EXIT.done;
   },
@@ -133,7 +133,7 @@ export const userSignOut: Command = {
   argumentsUsage: 'USER',
   options: {},
   details: [
-    'Sign a user out when a signed-in device is lost, for example. The password is not changed. To change it too: nyxctl user password USER',
+    marked`Sign a user out when a signed-in device is lost, for example. The password is not changed. To change it too: [[nyxctl user password USER]]`,
   ],
   examples: ['nyxctl user sign-out alice'],
   async run(context, [name = '']) {

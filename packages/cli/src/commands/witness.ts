@@ -1,6 +1,6 @@
 /** `witness status`, `disarm`, `arm` and `remove`. */
 import { type DocumentEdit, devicesFor } from '@nyx/config';
-import { listed } from '@nyx/foundation';
+import { listed, marked } from '@nyx/foundation';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { witnessScreen } from '../screens/witness-screen.ts';
@@ -26,7 +26,7 @@ export const showWitness: Command = {
 async function setArming(context: CommandContext, options: GivenOptions, verb: 'arm' | 'disarm'): Promise<ExitCode> {
   const current = await context.api().configuration();
   const { witness } = parsedConfiguration(current.document);
-  if (!witness) throw new UsageError(NO_WITNESS, `To add one: ${context.program} witness add URL`);
+  if (!witness) throw new UsageError(NO_WITNESS, marked`To add one: [[${context.program} witness add URL]]`);
   const path = ['witness', 'disarmed'];
   const edit: DocumentEdit = verb === 'arm' ? { type: 'remove', path } : { type: 'set', path, text: 'true' };
   const isAlreadySet = witness.isDisarmed === (verb === 'disarm');
@@ -38,7 +38,7 @@ export const witnessDisarm: Command = {
   options: WITNESS_OPTIONS,
   details: [
     'Disarms both watchdogs, and gives the casting vote to the node with more services. If the nodes then lose contact, ' +
-      'only that node continues. Its services do not fail over until you run nyxctl witness arm.',
+      marked`only that node continues. Its services do not fail over until you run \`nyxctl witness arm\`.`,
     'Begin the work only after this command has succeeded.',
   ],
   run: (context, _given, options) => setArming(context, options, 'disarm'),

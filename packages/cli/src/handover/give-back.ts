@@ -1,5 +1,5 @@
 /** Hands the resources from Nyx back to Pacemaker, after a complete or an interrupted handover. */
-import { listed, listedInFull } from '@nyx/foundation';
+import { listed, listedInFull, marked } from '@nyx/foundation';
 import {
   asObserving,
   banFor,
@@ -55,7 +55,7 @@ async function carryOverClaims(handover: Handover): Promise<void> {
     await addConstraint(ban.xml);
     terminal.print(`The constraint ${ban.id} lets Pacemaker promote ${disk.resource} only on ${sole.node}.`);
     terminal.print(
-      `If DRBD has no unfence handler, remove it after the resynchronization: pcs constraint delete ${ban.id}`,
+      marked`If DRBD has no unfence handler, remove it after the resynchronization: [[pcs constraint delete ${ban.id}]]`,
     );
   }
 }
@@ -64,7 +64,7 @@ async function carryOverClaims(handover: Handover): Promise<void> {
 async function requireObserver({ api, context: { program } }: Handover): Promise<void> {
   if ((await api.status()).observing?.mayEnd === false) return;
   const absent = (await api.recovery()).absent.map(({ name }) => name);
-  const lastResort = `Only if you have powered off ${listedInFull(absent)} instead, run "${program} recover --confirm=${absent.join(',')}" first`;
+  const lastResort = marked`Only if you have powered off ${listedInFull(absent)} instead, run \`${program} recover --confirm=${absent.join(',')}\` first`;
   refuseFor([
     'Nyx may have begun to manage the resources. Start Nyx on all nodes, and repeat the command',
     ...(absent.length > 0 ? [lastResort] : []),
@@ -87,10 +87,12 @@ export async function resumePacemaker(handover: Handover, mode: string | null): 
     return onHosts(handover, 'end-undo');
   });
   if (absent.length > 0)
-    terminal.note(`${listed(absent)} could not be restored. As soon as Nyx runs there, run: ${program} adopt --undo`);
+    terminal.note(
+      marked`${listed(absent)} could not be restored. As soon as Nyx runs there, run: [[${program} adopt --undo]]`,
+    );
   for (const { resource, node } of (await handover.api.status()).replicas.filter(({ frozen }) => frozen))
     terminal.note(
-      `DRBD has suspended writes to ${resource}. Once Pacemaker has fenced or banned the peer, run drbdadm resume-io on ${node}.`,
+      marked`DRBD has suspended writes to ${resource}. Once Pacemaker has fenced or banned the peer, run \`drbdadm resume-io\` on ${node}.`,
     );
 }
 
@@ -184,7 +186,7 @@ async function performSteps(handover: Handover, isManaging: boolean, absent: rea
         ? 'Nyx still manages the resources.'
         : 'The resources may have no cluster manager now.',
     );
-    terminal.note(`Run ${program} adopt --undo again. To stay with Nyx instead: ${program} adopt`);
+    terminal.note(marked`Run \`${program} adopt --undo\` again. To stay with Nyx instead: [[${program} adopt]]`);
     throw error;
   }
 }

@@ -6,7 +6,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { ApiClient } from '@nyx/api/client';
 import { readConfiguration, replicatedDisks } from '@nyx/config';
 import { HANDOVER_LOCK, type HostState, type HostStep } from '@nyx/contract';
-import { listed, NyxError, within } from '@nyx/foundation';
+import { listed, marked, NyxError, within } from '@nyx/foundation';
 import { handOverObstacles, isInMaintenance } from '@nyx/import';
 import type { GroupHandle } from '@nyx/membership/client';
 import type { CommandContext, GivenOptions } from '../command.ts';
@@ -62,7 +62,7 @@ export async function exclusively<Value>(
   // A second command is a member for a moment, until it finds that it is not alone.
   if (lock.members > 1) await delay(POLL_MS);
   const ifAlone = (): Promise<Value> => {
-    if (lock.members !== 1) refuseFor(['Another nyxctl adopt is running in this cluster']);
+    if (lock.members !== 1) refuseFor([marked`Another \`nyxctl adopt\` is running in this cluster`]);
     return work(handover);
   };
   if (lock.members > 0) return ifAlone();

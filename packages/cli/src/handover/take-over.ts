@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { PORTS } from '@nyx/config';
 import type { CommandOutcome } from '@nyx/contract';
-import { listed, listedInFull, withoutPeriod } from '@nyx/foundation';
+import { listed, listedInFull, marked, withoutPeriod } from '@nyx/foundation';
 import { API_PORT_BESIDE, asManaging, drbdBansIn, partedVolumes, soleHolders, withApiPort } from '@nyx/import';
 import { exitCodeOfOutcome, printMoves } from '../change.ts';
 import { newPassword, USER_DEFAULT } from '../commands/user.ts';
@@ -61,7 +61,7 @@ async function checkCluster(handover: Handover, hosts: readonly Host[]): Promise
   }
   const { fencing, overrides } = await api.status();
   if (overrides.some(({ kind, node, resource }) => kind === 'maintenance' && node === null && resource === null))
-    refuseFor(['Nyx is in maintenance mode. End it with: nyxctl maintenance off']);
+    refuseFor([marked`Nyx is in maintenance mode. End it with: [[nyxctl maintenance off]]`]);
   for (const { id } of fencing.devices) {
     const { attempts } = await api.testDevice(id);
     refuseFor(
@@ -90,7 +90,7 @@ async function wantsDrbdFencing(handover: Handover, hosts: readonly Host[]): Pro
   );
   const ask = promptOf(handover);
   if (ask) return ask('Set resource-and-stonith, which pauses writes until Nyx has recorded the break?');
-  terminal.print(`To set resource-and-stonith, also afterward: ${program} adopt --drbd-fencing`);
+  terminal.print(marked`To set resource-and-stonith, also afterward: [[${program} adopt --drbd-fencing]]`);
   return false;
 }
 
@@ -188,7 +188,7 @@ async function letNyxManage(
     terminal.note(
       hasReturned
         ? 'The handover was taken back. Pacemaker is in its previous mode, and Nyx only observes.'
-        : `The resources may have no cluster manager now. Run ${program} adopt again, or: ${program} adopt --undo`,
+        : marked`The resources may have no cluster manager now. Run \`${program} adopt\` again, or: [[${program} adopt --undo]]`,
     );
     throw error;
   }
@@ -224,7 +224,9 @@ async function askForPassword(handover: Handover): Promise<void> {
     if (!(error instanceof UsageError)) throw error;
     terminal.note('The password was not set, because it was too short or the two entries differed.');
   }
-  terminal.print(`To let ${USER_DEFAULT} sign in to the console: ${program} user ${user ? 'password' : 'add'}`);
+  terminal.print(
+    marked`To let ${USER_DEFAULT} sign in to the console: [[${program} user ${user ? 'password' : 'add'}]]`,
+  );
 }
 
 async function performSteps(
@@ -241,7 +243,7 @@ async function performSteps(
   const code = outcome === null ? EXIT.done : exitCodeOfOutcome(outcome);
   if (code !== EXIT.done) {
     terminal.print(
-      `Pacemaker stays in maintenance mode. Check ${program} status, then run ${program} adopt again, with or without --undo.`,
+      marked`Pacemaker stays in maintenance mode. Check \`${program} status\`, then run \`${program} adopt\` again, with or without --undo.`,
     );
     return code;
   }
@@ -286,6 +288,8 @@ export async function takeOver(handover: Handover): Promise<ExitCode> {
   const code = await withoutSuddenExit(() => performSteps(handover, hosts, { isObserving, setsFencing }));
   if (code !== EXIT.done) return code;
   await askForPassword(handover);
-  terminal.print(terminal.styles.dim(`Next: ${program} doctor. To return to Pacemaker: ${program} adopt --undo`));
+  terminal.print(
+    terminal.styles.dim(marked`Next: [[${program} doctor]]. To return to Pacemaker: [[${program} adopt --undo]]`),
+  );
   return EXIT.done;
 }

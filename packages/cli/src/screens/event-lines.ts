@@ -2,9 +2,9 @@
 
 import type { JournalEntry } from '@nyx/contract';
 import { traitsOfKind } from '@nyx/contract/event-kinds';
-import { printable } from '@nyx/foundation';
+import { printableMessage } from '@nyx/foundation';
+import type { ScreenOptions } from './screen-options.ts';
 import { foldLine, hangingText, timeOfDay } from './text.ts';
-import type { ScreenOptions } from './verdict-lines.ts';
 
 const SEQ_WIDTH = 6;
 
@@ -13,7 +13,7 @@ export function eventLines(entry: JournalEntry, { columns, styles }: ScreenOptio
   const milliseconds = Number.isNaN(date.getTime()) ? '' : `.${String(date.getMilliseconds()).padStart(3, '0')}`;
   const head = `${String(entry.seq).padStart(SEQ_WIDTH)}  ${timeOfDay(entry.at)}${milliseconds}  `;
   const cause = entry.cause === null ? '' : ` ← ${entry.cause}`;
-  const [first = '', ...rest] = hangingText(head, `${printable(entry.message)}${cause}`, columns);
+  const [first = '', ...rest] = hangingText(head, `${printableMessage(entry.message)}${cause}`, columns);
   const { style } = traitsOfKind(entry.kind);
   const paint = style === null ? (text: string) => text : styles[style];
   return [styles.dim(head) + paint(first.slice(head.length)), ...rest.map(paint)].flatMap((line) =>

@@ -1,6 +1,6 @@
 /** Formats the output of `doctor`: the findings with their remedies, most severe first, then the checks that passed. */
 import type { Examination, HostFinding } from '@nyx/contract';
-import { listed, listedInFull, printable } from '@nyx/foundation';
+import { listed, listedInFull, marked, printable, printableMessage } from '@nyx/foundation';
 import type { Styles } from '../terminal.ts';
 import { counted, hangingText } from './text.ts';
 
@@ -13,14 +13,16 @@ const SIGNS = { fault: '✗', warning: '▲', hint: '·' } as const;
 const STYLES = { fault: 'bad', warning: 'warn', hint: 'dim' } as const;
 
 function findingLines({ severity, message, remedy, commands }: HostFinding, { columns, styles }: Screen): string[] {
-  const [first = '', ...more] = hangingText('  ', printable(message), columns);
+  const [first = '', ...more] = hangingText('  ', printableMessage(message), columns);
   const byCommand = [...Map.groupBy(commands, ({ command }) => command)];
   return [
     `${styles[STYLES[severity]](SIGNS[severity])} ${first.slice(2)}`,
     ...more,
-    ...hangingText('  ', printable(remedy), columns).map(styles.dim),
+    ...hangingText('  ', printableMessage(remedy), columns).map(styles.dim),
     // Never wrap a command, so that it can be copied.
-    ...byCommand.map(([command, on]) => `    on ${listedInFull(on.map(({ node }) => node))}: ${printable(command)}`),
+    ...byCommand.map(
+      ([command, on]) => marked`    on ${listedInFull(on.map(({ node }) => node))}: [[${printable(command)}]]`,
+    ),
     '',
   ];
 }
@@ -35,7 +37,7 @@ export function examinationLines(examination: Examination, screen: Screen): read
   const counts = [...count('fault'), ...count('warning'), ...count('hint')];
   const what = counts.length === 0 ? 'No problems found' : listedInFull(counts);
   const well = passed.flatMap((text) => {
-    const [first = '', ...more] = hangingText('  ', printable(text), columns);
+    const [first = '', ...more] = hangingText('  ', printableMessage(text), columns);
     return [`${styles.good('✓')} ${first.slice(2)}`, ...more];
   });
   return [

@@ -4,9 +4,10 @@
  */
 
 import type { StatusView } from '@nyx/contract';
-import { describeDuration, listed, listedInFull, printable } from '@nyx/foundation';
+import { describeDuration, listed, listedInFull, printable, printableMessage } from '@nyx/foundation';
 import type { Style, Styles } from '../terminal.ts';
 import { commonVersion } from './node-lines.ts';
+import type { ScreenOptions } from './screen-options.ts';
 import { hangingText } from './text.ts';
 import { isInProblems } from './verdict-lines.ts';
 import { watchdogText } from './witness-screen.ts';
@@ -36,7 +37,7 @@ function devicesText(status: StatusView): string {
     .join(', ');
 }
 
-function fencingFacts(status: StatusView, columns: number, styles: Styles): string[] {
+function fencingFacts(status: StatusView, { columns, styles, showsDetails }: ScreenOptions): string[] {
   const { enabled, delay, devices, pending } = status.fencing;
   if (status.nodes.length === 1 && devices.length === 0) {
     return fact('Fencing', 'not needed in a single-node cluster', columns, styles);
@@ -52,6 +53,7 @@ function fencingFacts(status: StatusView, columns: number, styles: Styles): stri
   );
   const targets = peers.map(({ name }) => name).filter((name) => !delay.except.includes(name));
   if (
+    showsDetails &&
     devices.length > 0 &&
     pending.length === 0 &&
     targets.length > 0 &&
@@ -60,7 +62,7 @@ function fencingFacts(status: StatusView, columns: number, styles: Styles): stri
     const who = peers.length > 1 && targets.length === peers.length ? 'a node' : targets.join(' or ');
     const when = delay.ms === 0 ? 'immediately' : `after ${describeDuration(delay.ms)}, unless it is known to be off`;
     const isSelective = status.witness && status.witness.arbiter !== 'fencing';
-    const text = `if ${who} is lost${isSelective ? ' while it runs a service' : ''}, it is fenced ${when}: ${printable(delay.origin)}`;
+    const text = `if ${who} is lost${isSelective ? ' while it runs a service' : ''}, it is fenced ${when}: ${printableMessage(delay.origin)}`;
     lines.push(...fact('', text, columns, styles, styles.dim));
   }
   return lines;
@@ -71,7 +73,7 @@ function witnessFacts(status: StatusView, columns: number, styles: Styles): stri
   if (!witness) return [];
   const { state, reason, url, nodes } = witness;
   const isExplained = quorum.reason === reason || isInProblems(status, reason);
-  const text = `${state} (${printable(url)})${isExplained ? '' : `: ${printable(reason)}`}`;
+  const text = `${state} (${printable(url)})${isExplained ? '' : `: ${printableMessage(reason)}`}`;
   const style = state === 'ready' ? undefined : state === 'blocked' ? styles.bad : styles.warn;
   const watched = nodes.filter(({ watchdog }) => watchdog);
   const watchdogs = [...Map.groupBy(watched, watchdogText)].map(
@@ -86,14 +88,14 @@ function witnessFacts(status: StatusView, columns: number, styles: Styles): stri
 function managerFacts(status: StatusView, columns: number, styles: Styles): string[] {
   const { state, reason } = status.manager;
   if (state === 'dc' || state === 'member' || isInProblems(status, reason)) return [];
-  return fact('Manager', printable(reason), columns, styles, styles.warn);
+  return fact('Manager', printableMessage(reason), columns, styles, styles.warn);
 }
 
 function quorumText(status: StatusView): string {
   const { quorate, reason, waitingFor, votes, expectedVotes } = status.quorum;
   if (quorate && votes === expectedVotes) return `quorate, ${votes} of ${expectedVotes} votes`;
   const wait = waitingFor.length === 0 ? '' : ` Waiting for ${listed(waitingFor)}.`;
-  return `${quorate ? 'quorate' : 'NOT QUORATE'}: ${printable(reason)}${wait}`;
+  return `${quorate ? 'quorate' : 'NOT QUORATE'}: ${printableMessage(reason)}${wait}`;
 }
 
 /** Formats the state of each DRBD volume: which replicas are up to date and which are not. */
@@ -130,16 +132,17 @@ function replicaPhrase({ disk, connection, donePercent, outdated }: Copy): strin
 const nodeAndShare = ({ node, disk, donePercent }: Copy): string =>
   donePercent === null || disk === 'UpToDate' ? node : `${node} (${donePercent} %)`;
 
-export function factLines(status: StatusView, columns: number, styles: Styles): string[] {
+export function factLines(status: StatusView, options: ScreenOptions): string[] {
+  const { columns, styles } = options;
   const { quorate } = status.quorum;
   const lines = [
     ...managerFacts(status, columns, styles),
     ...fact('Quorum', quorumText(status), columns, styles, quorate ? undefined : styles.bad),
   ];
   if (status.manager.state === 'down') return lines;
-  const { version, author } = status.configuration;
+  const { version } = status.configuration;
   const release = commonVersion(status);
-  const configuration = version === 0 ? 'cluster not created yet' : `version ${version} by ${author}`;
+  const configuration = version === 0 ? 'cluster not created yet' : `version ${version}`;
   return [
     ...lines,
     ...fact('DC', status.dc ?? 'none', columns, styles, status.dc === null ? styles.warn : undefined),
@@ -148,6 +151,6 @@ export function factLines(status: StatusView, columns: number, styles: Styles): 
     ...replicaFacts(status, columns, styles),
     ...witnessFacts(status, columns, styles),
     // Until the cluster exists, the status knows nothing of the devices in this node's file.
-    ...(version === 0 ? [] : fencingFacts(status, columns, styles)),
+    ...(version === 0 ? [] : fencingFacts(status, options)),
   ];
 }

@@ -1,5 +1,5 @@
 /** Formats the report of a Pacemaker import. It ends with what needs a decision, and its short form fits a screen. */
-import { listedInFull } from '@nyx/foundation';
+import { listedInFull, marked } from '@nyx/foundation';
 import type { FailureComparison, Finding, ImportedCluster, Risk } from '@nyx/import';
 import type { Styles } from '../terminal.ts';
 import { foldMessage, heightOf } from './text.ts';
@@ -38,7 +38,7 @@ export function shortImportLines(report: ImportReport, styles: Styles): readonly
   const { imported, directory } = report;
   const head = [
     verdictLine(imported, styles),
-    `For the full report with all remedies, ${directory === null ? 'run: nyxctl import --details' : 'read report.txt.'}`,
+    `For the full report with all remedies, ${directory === null ? marked`run: [[nyxctl import --details]]` : 'read report.txt.'}`,
     ...factLines(report, RETRIED_SHOWN),
   ];
   const decisions = decisionsOf(report);
@@ -97,7 +97,7 @@ const fileLines = (directory: string, secrets: number, isBlocked: boolean): read
   `Written to ${directory}: nyx.yaml, report.txt${secrets > 0 ? ', secrets/' : ''}.`,
   isBlocked
     ? 'Next: fix what blocks the import, then repeat it with a new --out directory.'
-    : `Next: check that the addresses and fence devices in nyx.yaml belong to the hosts that will run Nyx. Then, on a host that is not a Nyx node yet: nyxctl key generate && cp -r ${directory}/. /etc/nyx && nyxctl config check`,
+    : marked`Next: check that the addresses and fence devices in nyx.yaml belong to the hosts that will run Nyx. Then, on a host that is not a Nyx node yet: [[nyxctl key generate && cp -r ${directory}/. /etc/nyx && nyxctl config check]]`,
 ];
 
 function comparisonLines({ count, differences, problem }: FailureComparison, isBlocked: boolean): readonly string[] {
@@ -150,7 +150,7 @@ const MISSING_COROSYNC: Entry = {
 const suggestionsOf = ({ imported: { isComplete, unprobed } }: ImportReport): readonly Entry[] =>
   unprobed.slice(0, isComplete ? 1 : 0).map(({ id, host }) => ({
     heading: 'After the migration, add a client probe: tcp://ADDRESS:PORT, or for a website',
-    message: `nyxctl resource set ${id} clients=http://${host}/`,
+    message: marked`[[nyxctl resource set ${id} clients=http://${host}/]]`,
     details: [],
   }));
 

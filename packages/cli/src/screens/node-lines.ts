@@ -2,7 +2,7 @@
 
 import type { LinkStatus, NodeState, NodeStatus, StatusView } from '@nyx/contract';
 import { isUnanswered, isUnresponsive } from '@nyx/contract/link-replies';
-import { describeDuration, describeRoundTrip, printable } from '@nyx/foundation';
+import { describeDuration, describeRoundTrip, printable, printableMessage } from '@nyx/foundation';
 import type { Styles } from '../terminal.ts';
 import { counted, hangingText, widest } from './text.ts';
 import { isInProblems } from './verdict-lines.ts';
@@ -82,7 +82,7 @@ function nodeLines(
   const pendingLines =
     node.pending === null || awaitsFencing || isInProblems(status, node.pending)
       ? []
-      : hangingText('      pending: ', printable(node.pending), columns);
+      : hangingText('      pending: ', printableMessage(node.pending), columns);
   return [
     head.trimEnd(),
     ...(short === null ? node.links.map((link) => linkLine(link, styles)) : []),

@@ -1,6 +1,6 @@
 /** Formats the list of outages, and one incident in detail. */
 import type { Incident, IncidentDetail, IncidentOutage } from '@nyx/contract';
-import { describeDuration, printable } from '@nyx/foundation';
+import { describeDuration, marked, printable, printableMessage } from '@nyx/foundation';
 import type { Terminal } from '../terminal.ts';
 import { alignColumns, labeledLines } from './table.ts';
 import { foldLine, hangingText, localDate, momentNear, timeOfDay, widest } from './text.ts';
@@ -15,7 +15,8 @@ const clipped = (text: string, width: number): string => (text.length > width ? 
 function durationOf({ startedAt, endedAt, downtimeMs, estimated, certain }: IncidentOutage, now: string): string {
   if (endedAt === null)
     return `${describeDuration(Math.max(0, Date.parse(now) - Date.parse(startedAt)))}, ${certain ? 'ongoing' : 'may be down'}`;
-  return downtimeMs === null ? 'unknown' : `${estimated ? '~' : ''}${describeDuration(downtimeMs)}`;
+  const duration = downtimeMs === null ? 'unknown' : `${estimated ? '~' : ''}${describeDuration(downtimeMs)}`;
+  return certain ? duration : `${duration}, possible outage`;
 }
 
 function shortList(services: readonly string[], width: number): string {
@@ -63,22 +64,25 @@ export function incidentLines(incident: IncidentDetail, now: string, { columns, 
   const end = outage ? outage.endedAt : incident.recoveredAt;
   const facts = {
     Cause: cause.message,
-    Services: outage && `${outage.services.join(', ')}${outage.certain ? '' : ' (may still be running)'}`,
+    Services:
+      outage && `${outage.services.join(', ')}${outage.certain || outage.endedAt ? '' : ' (may still be running)'}`,
     Start: dateAndTime(outage?.startedAt ?? cause.at),
     End: end ? dateAndTime(end) : incident.ongoing && 'not recovered yet',
     Duration: outage && `${durationOf(outage, now)}${waits.length > 0 ? ` (${waits.join(', ')})` : ''}`,
   };
   const paints = { info: (text: string) => text, warning: styles.warn, error: styles.bad };
-  const rows = Object.entries(facts).flatMap(([name, text]) => (text ? [[name, printable(text)] as const] : []));
+  const rows = Object.entries(facts).flatMap(([name, text]) => (text ? [[name, printableMessage(text)] as const] : []));
   return [
     ...labeledLines(rows, columns, widest(Object.keys(facts))),
     '',
     ...steps.flatMap(({ at, lastAt, count, level, message }) => {
       const repeats = count > 1 ? ` (${count} times, last at ${momentNear(lastAt, cause.at)})` : '';
-      return hangingText(`${momentNear(at, cause.at)}  `, printable(message) + repeats, columns).map((line) =>
+      return hangingText(`${momentNear(at, cause.at)}  `, printableMessage(message) + repeats, columns).map((line) =>
         paints[level](line),
       );
     }),
-    ...(eventCount > steps.length ? ['', styles.dim(`For all ${eventCount} events: nyxctl outages ${id} --json`)] : []),
+    ...(eventCount > steps.length
+      ? ['', styles.dim(marked`For all ${eventCount} events: [[nyxctl outages ${id} --json]]`)]
+      : []),
   ].flatMap((line) => foldLine(line, columns));
 }

@@ -1,6 +1,6 @@
 /** Formats the plan for a proposed configuration, so that the operator can decide whether to apply it. */
 import type { ConfigurationPlan } from '@nyx/contract';
-import { printable } from '@nyx/foundation';
+import { printable, printableMessage } from '@nyx/foundation';
 import type { Terminal } from '../terminal.ts';
 import { counted, hangingText } from './text.ts';
 
@@ -17,13 +17,13 @@ export function consequenceLines(
   return [
     ...(changes.length === 0 ? [] : [styles.bold('Planned actions')]),
     ...changes.flatMap(({ sentence, interrupts, actions }) => [
-      ...hangingText(interrupts ? `  ${styles.warn('●')} ` : '  ○ ', printable(sentence), columns),
+      ...hangingText(interrupts ? `  ${styles.warn('●')} ` : '  ○ ', printableMessage(sentence), columns),
       ...((showsActions && actions) || []).flatMap((action) => hangingText('    ↳ ', printable(action), columns)),
     ]),
     ...blocked.flatMap(({ resource, sentence }) =>
       hangingText(`  ${styles.bad('✗')} `, printable(`${resource} would be blocked: ${sentence}`), columns),
     ),
-    ...(uncertainty ? hangingText('', printable(uncertainty), columns).map(styles.warn) : []),
+    ...(uncertainty ? hangingText('', printableMessage(uncertainty), columns).map(styles.warn) : []),
     interruptions === 0
       ? 'No running resource is interrupted.'
       : `${counted(interruptions, 'action')} (marked ●) would interrupt a running resource.`,

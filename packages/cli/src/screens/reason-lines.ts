@@ -4,7 +4,7 @@
  */
 
 import type { ResourceArrival, WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '@nyx/contract';
-import { printable } from '@nyx/foundation';
+import { marked, printable, printableMessage } from '@nyx/foundation';
 import type { ActionReason, CandidateReasons, MemberReasons } from '@nyx/scheduler';
 import type { Terminal } from '../terminal.ts';
 import { labeledLines } from './table.ts';
@@ -26,11 +26,11 @@ interface Shown extends Place {
 type Paper = Pick<Terminal, 'styles' | 'columns'>;
 
 const sentence = (text: string): string => {
-  const plain = printable(text);
+  const plain = printableMessage(text);
   return `${plain.slice(0, 1).toUpperCase()}${plain.slice(1)}.`;
 };
 /** Adds a period without capitalizing the text, which may start with a resource or node name. */
-const statement = (text: string): string => `${printable(text)}.`;
+const statement = (text: string): string => `${printableMessage(text)}.`;
 
 /** Formats the outcome and its reasons. A single reason goes in the same sentence as the outcome. */
 function answerLines({ sentence: what, reasons }: WhyAnswer | WhyNotAnswer, { columns }: Paper): readonly string[] {
@@ -41,7 +41,7 @@ function answerLines({ sentence: what, reasons }: WhyAnswer | WhyNotAnswer, { co
   return [
     ...hangingText('', reasons.length === 0 ? statement(what) : `${printable(what)}:`, columns),
     ...reasons.flatMap(({ sentence: why, depth }) =>
-      hangingText(`${'  '.repeat(depth + 1)}${depth === 0 ? '●' : '↳'} `, printable(why), columns),
+      hangingText(`${'  '.repeat(depth + 1)}${depth === 0 ? '●' : '↳'} `, printableMessage(why), columns),
     ),
   ];
 }
@@ -119,11 +119,13 @@ function suggestionLines(
   if (!suggestion) return [];
   const { instructions, command, assumption } = suggestion;
   const isQuestion = command?.startsWith('why') ?? false;
-  const next = command !== null && (files === '' || isQuestion) ? `Next: ${program} ${command}${files}` : null;
+  const next =
+    command !== null && (files === '' || isQuestion) ? marked`Next: [[${program} ${command}${files}]]` : null;
   // A suggested `what-if` command is labeled as a preview. The label "Next:" is reserved for other suggested commands,
   // such as a fix.
   const tried =
-    assumption && `To preview the effect: ${program} what-if ${JSON.stringify(printable(assumption))}${files}`;
+    assumption &&
+    marked`To preview the effect: [[${program} what-if ${JSON.stringify(printable(assumption))}${files}]]`;
   const line = next ?? tried;
   return [
     ...(instructions === null ? [] : hangingText('To do: ', statement(instructions), columns)),
@@ -198,6 +200,6 @@ export function whatIfLines(answer: WhatIfAnswer, paper: Paper, showsActions = f
       hangingText(`  ${styles.bad('✗')} `, `${resource} would be blocked: ${sentence(why)}`, columns),
     ),
     ...(answer.witness ? hangingText('', `${printable(answer.witness)}.`, columns) : []),
-    ...(answer.obstacle ? hangingText('', printable(answer.obstacle), columns).map(styles.warn) : []),
+    ...(answer.obstacle ? hangingText('', printableMessage(answer.obstacle), columns).map(styles.warn) : []),
   ];
 }

@@ -3,7 +3,7 @@
  * so that the operator sees both before copying the command.
  */
 import type { Recovery, UnconfirmedNode } from '@nyx/contract';
-import { listedInFull, printable } from '@nyx/foundation';
+import { listedInFull, marked, printable, printableMessage } from '@nyx/foundation';
 import type { Styles } from '../terminal.ts';
 import { labeledLines } from './table.ts';
 import { momentNear, wrapText } from './text.ts';
@@ -15,7 +15,7 @@ export interface RecoveryScreenOptions {
 
 /** Formats label and text pairs, wrapping each text to the right of its label. */
 function facts(entries: readonly (readonly [label: string, text: string])[], columns: number): string[] {
-  const rows = entries.map(([label, text]) => [`  ${label}`, printable(text)] as const);
+  const rows = entries.map(([label, text]) => [`  ${label}`, printableMessage(text)] as const);
   return labeledLines(rows, columns);
 }
 
@@ -63,18 +63,18 @@ function endLines(recovery: Recovery, program: string, { columns, styles }: Reco
   const names = absent.map((node) => node.name);
   const [isAre, itThem] = names.length === 1 ? ['is', 'it'] : ['are', 'them'];
   if (answering.length > 0) {
-    const text = `${listedInFull(answering)} ${answering.length === 1 ? 'is' : 'are'} still powered on. Either bring nyxd and the cluster network back up there, or power off the host. Then run this command again.`;
+    const text = `${listedInFull(answering)} ${answering.length === 1 ? 'is' : 'are'} still powered on, or responded too recently to count as lost. Either bring nyxd and the cluster network back up there, or power off the host. Then run this command again.`;
     return ['', ...wrapText(text, columns).map(styles.bad)];
   }
   return [
     '',
-    ...(risk === null ? [] : wrapText(printable(risk), columns).map(styles.warn)),
+    ...(risk === null ? [] : wrapText(printableMessage(risk), columns).map(styles.warn)),
     '',
     ...wrapText(
       `Verify that ${listedInFull(names)} ${isAre} powered off. Only then, continue without ${itThem}:`,
       columns,
     ),
-    `  ${program} recover --confirm=${names.join(',')}`,
+    marked`  [[${program} recover --confirm=${names.join(',')}]]`,
   ];
 }
 
@@ -86,7 +86,7 @@ export function recoveryLines(recovery: Recovery, program: string, options: Reco
   const { seenBy, at, blockedBy, absent } = recovery;
   const { columns, styles } = options;
   const head = blockedBy === null ? `${seenBy} is not waiting for any absent node.` : printable(blockedBy);
-  if (absent.length === 0) return [...wrapText(head, columns), styles.dim(`Next: ${program} status`)];
+  if (absent.length === 0) return [...wrapText(head, columns), styles.dim(marked`Next: [[${program} status]]`)];
   return [
     ...wrapText(head, columns),
     ...absent.flatMap((node) => nodeLines(node, at, options)),

@@ -2,6 +2,7 @@
  * Redraws a full-screen display on the terminal's alternate screen. If stdout is not a terminal, prints each update
  * below the previous one.
  */
+import { withoutCommandMarks } from '@nyx/foundation';
 import type { Terminal } from '../terminal.ts';
 import { heightOf, widthOf } from './text.ts';
 
@@ -29,7 +30,7 @@ export function paint(terminal: Terminal, lines: readonly string[]): void {
   // After a full row the cursor is still on its last character, which clearing would erase.
   const ended = (line: string): string => (line !== '' && widthOf(line) % columns === 0 ? line : line + CLEAR_REST);
   // Overwrite line by line instead of clearing first, to avoid flicker.
-  process.stdout.write(`${HOME}${shown.map((line) => `${ended(line)}\n`).join('')}${CLEAR_BELOW}`);
+  process.stdout.write(`${HOME}${shown.map((line) => `${ended(withoutCommandMarks(line))}\n`).join('')}${CLEAR_BELOW}`);
 }
 
 /** Runs `show` on the terminal's alternate screen, and restores the normal screen afterwards. */

@@ -22,7 +22,7 @@ it('does not show a single node for a clone in maintenance mode', () => {
       why,
     }),
   );
-  const [line = ''] = resourcesLines({ ...status, resources: clone }, 100, plain);
+  const [line = ''] = resourcesLines({ ...status, resources: clone }, { columns: 100, styles: plain });
   expect(line).toContain(`${first?.id}  maintenance  `);
   expect(line).not.toContain('nyx-secondary');
 });

@@ -1,9 +1,10 @@
 /** Formats the Resources section of the status screen as a tree of groups and their members, in configuration order. */
 
 import type { FailureDetection, OperationInProgress, ResourceState, ResourceStatus, StatusView } from '@nyx/contract';
-import { formatDuration, listedInFull, printable } from '@nyx/foundation';
+import { formatDuration, listedInFull, marked, printableMessage } from '@nyx/foundation';
 import type { Styles } from '../terminal.ts';
 import { isActiveTwice, placeWords } from './places.ts';
+import type { ScreenOptions } from './screen-options.ts';
 import { columnWidth, hangingText, widest } from './text.ts';
 
 const LOOKS: Readonly<Record<ResourceState, readonly [mark: string, style: 'good' | 'warn' | 'bad' | 'dim']>> = {
@@ -81,7 +82,7 @@ function remarkLines(
     .map(([node, count]) => failuresInWords(count, node));
   const texts: readonly (readonly [text: string, style: 'warn' | 'dim'])[] = [
     ...(resource.operation === null ? [] : [[`in progress: ${operationWords(resource.operation)}`, 'warn'] as const]),
-    ...(isQuiet(resource) || isReasonShown ? [] : [[printable(resource.why), 'dim'] as const]),
+    ...(isQuiet(resource) || isReasonShown ? [] : [[printableMessage(resource.why), 'dim'] as const]),
     ...(isQuiet(resource) && failed.length > 0 ? [[failed.join(', '), 'warn'] as const] : []),
   ];
   return texts.flatMap(([text, style]) =>
@@ -119,7 +120,7 @@ function resourceLines(
   // is always shown.
   const room = columns - before;
   const all = withScript(
-    `${agent}  ${resource.detection ? detectionWords(resource.detection) : ''}`,
+    resource.detection ? `${agent}  ${detectionWords(resource.detection)}` : agent,
     resource,
     room,
   ).trimEnd();
@@ -149,7 +150,7 @@ function groupLines(
   const reason = commonReason(members);
   return [
     `  ${styles.bold(group)}${where}`,
-    ...(reason === null ? [] : hangingText('  │ ', printable(reason), columns).map(asReason(styles))),
+    ...(reason === null ? [] : hangingText('  │ ', printableMessage(reason), columns).map(asReason(styles))),
     ...members.flatMap((member, index) => {
       const isLast = index === members.length - 1;
       const branch = { first: isLast ? '  └─ ' : '  ├─ ', rest: isLast ? '     ' : '  │  ' };
@@ -177,12 +178,14 @@ function widthsOf(resources: readonly ResourceStatus[], columns: number): Widths
   };
 }
 
-export function resourcesLines(status: StatusView, columns: number, styles: Styles): string[] {
-  const { resources } = status;
+export function resourcesLines(status: StatusView, { columns, styles, showsDetails }: ScreenOptions): string[] {
+  // How failures are detected needs an explanation, and reads like a failure.
+  const resources = showsDetails ? status.resources : status.resources.map((each) => ({ ...each, detection: null }));
   if (status.manager.state === 'down') return [styles.dim('  resource states are unknown until the manager responds')];
   if (resources.length === 0 && status.configuration.version === 0)
     return [styles.dim('  unknown until this node has joined a cluster')];
-  if (resources.length === 0) return [styles.dim('  none configured; to add one: nyxctl resource add --help')];
+  if (resources.length === 0)
+    return [styles.dim(marked`  none configured; to add one: [[nyxctl resource add --help]]`)];
   const widths = widthsOf(resources, columns);
   const shown = new Set<string>();
   return resources.flatMap((resource) => {

@@ -5,13 +5,14 @@
 
 import { describeOcfExit } from '@nyx/agents/contract';
 import type { StatusView } from '@nyx/contract';
-import { printable } from '@nyx/foundation';
+import { marked, printable, withoutArrows } from '@nyx/foundation';
 import type { Styles } from '../terminal.ts';
 import { factLines } from './facts.ts';
 import { nodesLines, nodesSummary } from './node-lines.ts';
 import { resourcesLines } from './resource-lines.ts';
+import type { ScreenOptions } from './screen-options.ts';
 import { counted, foldLine, hangingText, heightOf, momentNear } from './text.ts';
-import { healthProblemLines, isInProblems, type ScreenOptions, serviceLines, verdictLines } from './verdict-lines.ts';
+import { healthProblemLines, isInProblems, serviceLines, verdictLines } from './verdict-lines.ts';
 
 /** With more resources, the screen has one line for each service instead. */
 const RESOURCES_SHOWN_MAX = 16;
@@ -27,14 +28,20 @@ function failureLines(status: StatusView, { columns, styles }: ScreenOptions): s
     const meaning = exitCode !== null && exitCode > 1 && exitCode !== 5 ? describeOcfExit(exitCode) : '';
     return [
       `  ${styles.bad('✗')} ${resource}  ${operation} on ${node} at ${momentNear(at, now)}${reason.includes(meaning) ? '' : ` (${meaning})`}`,
-      ...(isInProblems(status, reason) ? [] : hangingText('      ', printable(reason), columns).map(styles.dim)),
+      ...(isInProblems(status, reason)
+        ? []
+        : hangingText('      ', withoutArrows(printable(reason)), columns).map(styles.dim)),
     ];
   });
   const last = failures.reduce((latest, failure) => (failure.at > latest.at ? failure : latest));
-  return [...lines, `    → see the log: nyxctl logs ${last.resource.replace(/:\d+$/, '')} --node ${last.node}`];
+  return [
+    ...lines,
+    marked`    → see the log: [[nyxctl logs ${last.resource.replace(/:\d+$/, '')} --node ${last.node}]]`,
+  ];
 }
 
-const detailsHint = ({ styles }: ScreenOptions): string => styles.dim('  For details, run: nyxctl status --details');
+const detailsHint = ({ styles }: ScreenOptions): string =>
+  styles.dim(marked`  For details, run: [[nyxctl status --details]]`);
 
 function verdictWithProblems(status: StatusView, options: ScreenOptions): string[] {
   const { columns, styles, showsDetails } = options;
@@ -61,14 +68,14 @@ export function statusScreen(status: StatusView, options: ScreenOptions, rows = 
   const head = verdictWithProblems(status, options).flatMap(fold);
   const cluster = [
     '',
-    ...factLines(status, columns, styles),
+    ...factLines(status, options),
     ...section('Nodes', nodesLines(status, columns, styles), styles),
   ].flatMap(fold);
   const isSummarized = !options.showsDetails && status.resources.length > RESOURCES_SHOWN_MAX;
   const services = [
     ...(isSummarized
       ? section('Services', [...serviceLines(status, columns, styles), detailsHint(options)], styles)
-      : section('Resources', resourcesLines(status, columns, styles), styles)),
+      : section('Resources', resourcesLines(status, options), styles)),
     ...section('Failures', failureLines(status, options), styles),
   ].flatMap(fold);
   const fits = heightOf([...head, ...cluster, ...services], columns) <= rows;

@@ -1,12 +1,11 @@
 /** Tests line wrapping and the formatting of lists. */
 import { stripVTControlCharacters } from 'node:util';
-import { ERROR_CATALOGUE, listed } from '@nyx/foundation';
+import { listed, marked, withoutCommandMarks } from '@nyx/foundation';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { stylesFor } from '../terminal.ts';
 import { foldMessage, hangingText, wrapText } from './text.ts';
 
-/** These letters spell no program, whose command would stay on one line. */
 const words = fc.array(fc.stringMatching(/^[g-l]{1,12}$/), { minLength: 1, maxLength: 30 });
 
 describe('wrapping', () => {
@@ -57,10 +56,14 @@ it.each([
   ['breaks between words', 'the list is incomplete today\n', 'the list is\n  incomplete today\n'],
   [
     'keeps a command whole',
-    'Then run: drbdadm connect --discard-my-data r0',
-    'Then run:\ndrbdadm connect --discard-my-data r0',
+    marked`Then run: [[drbdadm connect --discard-my-data r0]]`,
+    marked`Then run:\n[[drbdadm connect --discard-my-data r0]]`,
   ],
-  ['breaks a redacted command', 'via nyxctl resource set vip ip=...', 'via nyxctl resource\n  set vip ip=...'],
+  [
+    'breaks a command that is not marked',
+    'via nyxctl resource set vip ip=...',
+    'via nyxctl resource\n  set vip ip=...',
+  ],
   ['keeps a marker below its word', '  7 | a: { b: c, d: e, f: g }\n    |                  ^', null],
 ])('a folded message %s', (_, message, folded) => {
   expect(foldMessage(message, 20)).toBe(folded ?? message);
@@ -73,25 +76,18 @@ it.each([
   ['Next: ', 'nyxctl key generate && cp -r out/. /etc/nyx && nyxctl config check', ''],
   ['If it is slow, run ', 'nyxctl fence-device set power ipmitool_timeout=10', ', and test it again.'],
   ['Fix it (see ', 'nyxctl logs web --node alpha', '), then clear the failure.'],
-  ['Repeat it with: ', '--time-zone Asia/Tokyo --accept-data-loss', ''],
 ])('no width breaks the command in "%s%s%s", or keeps the rest whole', (before, command, after) => {
   for (let columns = 20; columns <= 120; columns += 1) {
-    const text = before + command + after;
+    const text = marked`${before}[[${command}]]${after}`;
     // The terminal folds what a screen has already wrapped and styled.
     const styled = hangingText('  → ', text, columns).map(stylesFor(true).dim).join('\n');
     for (const given of [text, styled]) {
-      const folded = stripVTControlCharacters(foldMessage(given, columns));
+      const folded = stripVTControlCharacters(withoutCommandMarks(foldMessage(given, columns)));
       expect(folded).toContain(command);
       for (const line of folded.split('\n'))
         expect(line.length).toBeLessThanOrEqual(Math.max(columns, command.length + 2));
     }
   }
-});
-
-it('recognizes every command that a remedy tells the operator to run', () => {
-  for (const { remedy } of Object.values(ERROR_CATALOGUE))
-    for (const [command] of remedy.matchAll(/(?<=(?:[Rr]un|with): ).*?(?=[.,] |$)/g))
-      expect(foldMessage(remedy, 20)).toContain(command);
 });
 
 it('counts two columns for a Japanese character', () => {

@@ -1,76 +1,34 @@
 /**
  * Text layout and formatting for the terminal. Every line break is chosen here: between words, and never inside a command, so
- * that the command can be pasted. ANSI style sequences count as zero width.
+ * that the command can be pasted. Style sequences and the marks of commands have zero width.
  */
+
 import { stripVTControlCharacters } from 'node:util';
+import { spansOf, withoutCommandMarks } from '@nyx/foundation';
 
 /** Matches a character that takes two columns, as in a reason that an operator gave in Japanese. */
 const WIDE = /[\u3000-\u9fff\uac00-\ud7a3\uff01-\uff60]/g;
 
 /** Returns the number of columns that `text` occupies. */
-export const widthOf = (text: string): number => stripVTControlCharacters(text).replace(WIDE, '  ').length;
+export const widthOf = (text: string): number =>
+  stripVTControlCharacters(withoutCommandMarks(text)).replace(WIDE, '  ').length;
 
 /** Returns the number of rows that `lines` occupy. The terminal continues a long command on the next row. */
 export const heightOf = (lines: readonly string[], columns: number): number =>
   lines.reduce((rows, line) => rows + Math.max(1, Math.ceil(widthOf(line) / columns)), 0);
 
-/** The programs that messages tell the operator to run. */
-const PROGRAMS = [
-  'nyxctl',
-  'nyx-witness',
-  'systemctl',
-  'journalctl',
-  'drbdadm',
-  'drbd-unfence-peer',
-  'pcs',
-  'crm_simulate',
-  'corosync-cfgtool',
-  'apt',
-  'arping',
-  'chmod',
-  'chown',
-  'df',
-  'etcdctl',
-  'mv',
-  'openssl',
-  'pnpm',
-  'ss',
-  'ssh',
-  'sysctl',
-];
-/** An event quotes a command with its values hidden, as in `ip=...`. That cannot be pasted, and breaks like other text. */
-const REDACTED = String.raw`(?:(?![.:] ).)*=\.\.\.`;
-/** `ip` alone is a common name for a resource. */
-const PROGRAM = `(?:${PROGRAMS.join('|')}|ip(?= (?:addr|link|route|-)))(?= )(?!${REDACTED})`;
-/** After a colon, or at the start of a line or column, apart from marks and styles. */
-const AT_START = String.raw`(?<=(?:^|: |  )(?:\W|\[\d+m)*)`;
-const ARGUMENT = String.raw`(?:(?<=[ =])(?:'[^']*'|"[^"]*")|\S)+`;
-/** A space within a clause. The dots of `dir/.` and `NODE...` end no clause. */
-const SPACE = /(?<![^/.]\.|[,:`]) (?![(←])/.source;
-/** An option with its value, or any other argument that is not an English word. */
-const OPTION = String.raw`${SPACE}(?:--?[a-z-]+ (?!-)|(?![A-Z]?[a-z']+\W*(?: |$)))${ARGUMENT}`;
-
-/** Matches the texts that stay on one line, although they contain spaces. */
-const UNBREAKABLE = new RegExp(
-  [
-    // A command that starts a clause extends to its end.
-    `(?=${PROGRAM})${AT_START}${PROGRAM}(?:${SPACE}${ARGUMENT})+`,
-    // Within a sentence, nothing marks its end. It has at most three plain words, as in `nyxctl secret set bmc`.
-    String.raw`\b${PROGRAM}(?:${OPTION})*(?:${SPACE}${ARGUMENT}(?:${OPTION})*){0,3}`,
-    // Options to add to the operator's command.
-    `(?=--)${AT_START}--[a-z-]+(?:${SPACE}${ARGUMENT})?(?:${OPTION})*`,
-    String.raw`\d (?:[mµ]?s|min)\b`,
-  ].join('|'),
-  'g',
-);
+/** Replaces the spaces at which no line may end with `\0`: those in a marked command, and those before a unit. */
+const withFixedSpaces = (line: string): string =>
+  spansOf(line)
+    .map(({ kind, marked }) => marked.replace(kind === 'prose' ? /(?<=\d) (?=(?:[mµ]?s|min)\b)/g : / /g, '\0'))
+    .join('');
 
 /** Starts each further line with `indent`, or with less of it if the first word would not fit otherwise. */
 function breakLine(line: string, columns: number, indent: string): string[] {
   if (widthOf(line) <= columns) return [line];
-  const joined = line.replace(UNBREAKABLE, (text) => text.replaceAll(' ', '\0'));
   const lines: string[] = [];
   let last = '';
-  for (const [spaced, word = ''] of joined.matchAll(/ *([^ ]+)/g)) {
+  for (const [spaced, word = ''] of withFixedSpaces(line).matchAll(/ *([^ ]+)/g)) {
     if (widthOf(last + spaced) <= columns) last += spaced;
     else if (widthOf(word) === 0) last += word;
     else {

@@ -1,17 +1,12 @@
 /** Displays the manager's verdict, its problems and the services. Nothing here judges the health of the cluster. */
+
 import type { HealthProblem, HealthSeverity, HealthState, ServiceStatus, StatusView } from '@nyx/contract';
 import { needsAdministrator } from '@nyx/contract/problem-kinds';
-import { printable } from '@nyx/foundation';
+import { instructionsOf, marked, printable, printableMessage, quoted, stepsOf, withoutArrows } from '@nyx/foundation';
 import type { Styles } from '../terminal.ts';
 import { FAIL_COUNT_INFINITY } from './resource-lines.ts';
+import type { ScreenOptions } from './screen-options.ts';
 import { columnWidth, counted, hangingText, momentNear, timeOfDay, widest } from './text.ts';
-
-export interface ScreenOptions {
-  readonly columns: number;
-  readonly styles: Styles;
-  /** Also shows the details of each problem, and every resource of a large cluster. */
-  readonly showsDetails?: boolean;
-}
 
 const LOOKS: Readonly<Record<HealthSeverity, readonly [mark: string, style: keyof Styles]>> = {
   ok: ['●', 'good'],
@@ -39,13 +34,26 @@ export function verdictLines(
   ];
 }
 
-/** If a step needs several lines, its command starts a new one, so that it can be copied. */
+const STEP_MARGIN = '    → ';
+
+/** Gives each command a line of its own, without the period of its sentence, so that the line can be pasted. */
+function instructionLines(first: string, text: string, columns: number): string[] {
+  const indent = ' '.repeat(first.length);
+  return instructionsOf(text).flatMap(({ text, command }, index) => [
+    ...hangingText(index === 0 ? first : indent, text, columns),
+    ...(command ? [indent + command.marked] : []),
+  ]);
+}
+
+/** Numbers the steps of a procedure. A single step that fits stays on one line. */
 export function stepLines(text: string, columns: number): string[] {
-  const lines = hangingText('    → ', text, columns);
-  if (lines.length === 1) return lines;
-  // A command also ends its line, without the period of its sentence, so that the line can be pasted.
-  const parts = text.split(/(?<=:) ((?:nyx|system|journal)ctl .*?)(?:\. (?=[A-Z])|\.?$)/).filter((part) => part !== '');
-  return parts.flatMap((part, index) => hangingText(index === 0 ? '    → ' : '      ', part, columns));
+  const steps = stepsOf(text);
+  if (steps.length > 1)
+    return steps.flatMap((step, index) =>
+      instructionLines(`${index === 0 ? STEP_MARGIN : ' '.repeat(STEP_MARGIN.length)}${index + 1}. `, step, columns),
+    );
+  const lines = hangingText(STEP_MARGIN, text, columns);
+  return lines.length === 1 ? lines : instructionLines(STEP_MARGIN, text, columns);
 }
 
 /** The time of day stays true on a screen that is not redrawn. */
@@ -62,11 +70,12 @@ export function healthProblemLines(problem: HealthProblem, now: string, options:
   const { columns, styles, showsDetails } = options;
   const { id, code, summary, cause, nextStep, details, acknowledgment } = problem;
   const [mark, style] = acknowledgment ? (['✓', 'dim'] as const) : LOOKS[problem.severity];
-  const paragraph = (first: string, text: string): string[] => hangingText(first, printable(text), columns);
+  const paragraph = (first: string, text: string): string[] =>
+    hangingText(first, withoutArrows(printableMessage(text)), columns);
   const head = paragraph(`  ${styles[style](mark)} `, code ? `${summary} (${code})` : summary);
   if (acknowledgment) {
     const { by, at, reason } = acknowledgment;
-    const text = `Acknowledged by ${by} at ${momentNear(at, now)}: ${reason} (${id})`;
+    const text = `Acknowledged by ${by} at ${momentNear(at, now)}: ${quoted(reason)} (${id})`;
     return [...head, ...paragraph('    ', text).map(styles.dim)];
   }
   const role = needsAdministrator(problem) ? ' as an administrator' : '';
@@ -74,9 +83,11 @@ export function healthProblemLines(problem: HealthProblem, now: string, options:
     ...head,
     ...(cause === null ? [] : paragraph('    ', cause)),
     ...countdownLines(problem, now, columns),
-    ...(nextStep === null ? [] : stepLines(printable(nextStep.text), columns)),
+    ...(nextStep === null ? [] : stepLines(printableMessage(nextStep.text), columns)),
     ...(details && showsDetails ? paragraph('    ', details) : []),
-    ...(problem.acknowledgeable ? [styles.dim(`    To acknowledge it${role}: nyxctl ack ${id} --reason TEXT`)] : []),
+    ...(problem.acknowledgeable
+      ? [styles.dim(marked`    To acknowledge it${role}: [[nyxctl ack ${id} --reason TEXT]]`)]
+      : []),
   ];
 }
 

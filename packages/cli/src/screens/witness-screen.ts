@@ -1,6 +1,6 @@
 /** The output of `witness status`, which the other `witness` commands also end with. */
 import { isSoftdog, type StatusView } from '@nyx/contract';
-import { describeDuration, listed, printable } from '@nyx/foundation';
+import { describeDuration, listed, printable, printableMessage } from '@nyx/foundation';
 import type { Terminal } from '../terminal.ts';
 import { labeledLines } from './table.ts';
 
@@ -41,7 +41,7 @@ export function witnessScreen(witness: Witness, { columns }: Terminal): readonly
     ...softdogRows(nodes),
   ];
   return labeledLines(
-    rows.map(([label = '', text = '']) => [label, printable(text)]),
+    rows.map(([label = '', text = '']) => [label, printableMessage(text)]),
     columns,
   );
 }

@@ -23,7 +23,7 @@ fencing:
     parameters: { ip: 10.0.9.2, username: nyx, password: { secret: fence-beta-password } }
     action: reboot
 resources:
-  # DRBD's handlers crm-fence-peer.sh, crm-fence-peer.9.sh, crm-unfence-peer.sh, crm-unfence-peer.9.sh, stonith_admin-fence-peer.sh call Pacemaker and must be replaced. Once Nyx manages the volume, set fence-peer to "/run/nyx/programs/drbd-fence-peer NAME" on every node, remove the unfence handler, and run drbdadm adjust NAME. In both places, NAME is the name of the DRBD resource (the parameter drbd_resource, such as r0). nyxctl doctor finds them.
+  # DRBD's handlers crm-fence-peer.sh, crm-fence-peer.9.sh, crm-unfence-peer.sh, crm-unfence-peer.9.sh, stonith_admin-fence-peer.sh call Pacemaker and must be replaced. Once Nyx manages the volume, set fence-peer to "/run/nyx/programs/drbd-fence-peer NAME" on every node, remove the unfence handler, and run `drbdadm adjust NAME`. In both places, NAME is the name of the DRBD resource (the parameter drbd_resource, such as r0). `nyxctl doctor` finds them.
   disk:
     promotable: { interleave: false, notify: true }
     primitive:

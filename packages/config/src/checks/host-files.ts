@@ -26,7 +26,7 @@ function checkKey({ document, places, problems, surroundings }: CheckContext): v
   const path = document['key-file'] ?? DEFAULT_KEY_FILE;
   const facts = surroundings.files?.inspect(path) ?? null;
   const place = places.value(['key-file']);
-  const remedy = t`Copy ${path} from another node. If this is a new cluster, first run on one node: nyxctl key generate`;
+  const remedy = t`Copy ${path} from another node. If this is a new cluster, first run on one node: [[nyxctl key generate]]`;
   if (facts === null || facts.kind !== 'file') {
     problems.report(place, {
       code: 'NYX_CONFIG_KEY_FILE_MISSING',
@@ -41,14 +41,14 @@ function checkKey({ document, places, problems, surroundings }: CheckContext): v
       severity: 'warning',
       code: 'NYX_CONFIG_KEY_FILE_EXPOSED',
       message: t`users other than root can read the key file ${quoted(path)}`,
-      remedy: t`Run \`chmod 0600 ${path}\`, and if other users may have read the key, replace it once nyxd runs: nyxctl key rotate`,
+      remedy: t`Run \`chmod 0600 ${path}\`, and if other users may have read the key, replace it once nyxd runs: [[nyxctl key rotate]]`,
       command: `chmod 0600 ${path}`,
     });
   } else if (facts.exposure === 'writable') {
     problems.report(place, {
       code: 'NYX_CONFIG_KEY_FILE_WRITABLE',
       message: t`users other than root can change the key file ${quoted(path)}`,
-      remedy: t`Run \`${restrictAccess(path)}\`, and compare the file with that of another node. Once nyxd runs, replace the key: nyxctl key rotate`,
+      remedy: t`Run \`${restrictAccess(path)}\`, and compare the file with that of another node. Once nyxd runs, replace the key: [[nyxctl key rotate]]`,
       command: restrictAccess(path),
     });
   }

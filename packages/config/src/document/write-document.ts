@@ -1,4 +1,5 @@
 /** Serializes a configuration as readable YAML. A collection that fits is written on one line. */
+import { toEnglish } from '@nyx/foundation';
 import { Document, isCollection, isMap, isPair, isScalar, type Node, type ParsedNode } from 'yaml';
 import type { Path } from './places.ts';
 import type { DocumentPart } from './to-document.ts';
@@ -17,7 +18,8 @@ export function writeDocument(
 ): string {
   const document = new Document(value, { aliasDuplicateObjects: false });
   const places = new Map<string, string[]>();
-  for (const { path, text } of comments) {
+  for (const { path, text: message } of comments) {
+    const text = toEnglish(message);
     const key = JSON.stringify(path);
     places.set(key, [...(places.get(key) ?? []), text]);
   }

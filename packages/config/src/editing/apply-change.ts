@@ -118,7 +118,7 @@ function withEntry(document: string, change: NamedEntryChange, note: Note): stri
       'NYX_CLI_ENTRY_EXISTS',
       t`The configuration already has an entry named ${id}, with other settings.`,
       {
-        remedy: t`To replace the whole entry, add --replace. To change single settings: nyxctl ${noun} set ${id} KEY=VALUE`,
+        remedy: t`To replace the whole entry, add --replace. To change single settings: [[nyxctl ${noun} set ${id} KEY=VALUE]]`,
       },
     );
   }
@@ -137,7 +137,7 @@ function constraintEdits(document: string, { add, remove }: ConstraintChange, no
   const wanted = parseConstraint(add);
   if (remove === undefined) return [{ type: 'add', path: ['constraints'], text: flowYaml(wanted) }];
   if (old < 0)
-    throw new NyxError('NYX_CLI_NOT_EDITED', unknown, { remedy: t`List the constraints: nyxctl constraint list` });
+    throw new NyxError('NYX_CLI_NOT_EDITED', unknown, { remedy: t`List the constraints: [[nyxctl constraint list]]` });
   const before = parseConstraint(remove);
   return Object.keys({ ...wanted, ...before })
     .filter((key) => !isDeepStrictEqual(before[key], wanted[key]))

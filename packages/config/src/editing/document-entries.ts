@@ -3,7 +3,7 @@
  * `resources.web.parameters.port`, or the equivalent path if `web` is in a group or clone.
  */
 
-import { joinSentences, NyxError, nearestWord, t } from '@nyx/foundation';
+import { joinSentences, marked, NyxError, nearestWord, t } from '@nyx/foundation';
 import { type DocumentEdit, type DocumentPath, readValue } from '../document/edit-document.ts';
 import { isFabricAgent } from '../model/fence-agents.ts';
 import { SETTINGS } from '../schema/document-schema.ts';
@@ -217,8 +217,7 @@ function refuseLastDevice(root: unknown, node: string): void {
     'NYX_CONFIG_NOTHING_STARTS',
     `Removing ${node} would remove the last fence device, and no resource starts without one.`,
     {
-      remedy:
-        'First add a device for a remaining node: nyxctl fence-device add --help. Or remove the node and set `fencing: unfenced` in a single change: nyxctl config edit',
+      remedy: marked`First add a device for a remaining node: [[nyxctl fence-device add --help]]. Or remove the node and set \`fencing: unfenced\` in a single change: [[nyxctl config edit]]`,
     },
   );
 }

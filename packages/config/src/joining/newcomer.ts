@@ -7,7 +7,7 @@
  */
 
 import type { JoiningNode } from '@nyx/contract';
-import { isNodeName, NODE_ID_MAX, NyxError } from '@nyx/foundation';
+import { isNodeName, marked, NODE_ID_MAX, NyxError } from '@nyx/foundation';
 import { type DocumentEdit, editDocument, readValue } from '../document/edit-document.ts';
 import { isInNetwork, parseAddress } from '../model/ip-address.ts';
 import { LIMITS } from '../model/limits.ts';
@@ -124,7 +124,7 @@ export function withJoiningNode(documents: readonly string[], newcomer: JoiningN
       'NYX_CONFIG_OUT_OF_RANGE',
       `${name} cannot join, because a cluster has at most ${LIMITS.nodes} nodes`,
       {
-        remedy: 'Remove a node first, or replace its host: nyxctl invitation create --replace NODE',
+        remedy: marked`Remove a node first, or replace its host: [[nyxctl invitation create --replace NODE]]`,
       },
     );
   }

@@ -18,7 +18,7 @@ export const PACEMAKER_DRBD_HANDLERS: readonly string[] = [
 
 /** How to replace {@link PACEMAKER_DRBD_HANDLERS}, as whole sentences. */
 export const drbdHandlerRemedy = () =>
-  t`Once Nyx manages the volume, set fence-peer to "/run/nyx/programs/drbd-fence-peer NAME" on every node, remove the unfence handler, and run drbdadm adjust NAME. In both places, NAME is the name of the DRBD resource (the parameter drbd_resource, such as r0).`;
+  t`Once Nyx manages the volume, set fence-peer to "/run/nyx/programs/drbd-fence-peer NAME" on every node, remove the unfence handler, and run \`drbdadm adjust NAME\`. In both places, NAME is the name of the DRBD resource (the parameter drbd_resource, such as r0).`;
 
 export interface ReplicatedDisk {
   /** The resource ID shown to operators: the clone's ID if the resource is cloned. */

@@ -29,9 +29,9 @@ export const describeUnsupportedDrbd = ({ name, feature }: UnsupportedDrbd): { m
   feature === 'third-host'
     ? {
         message: t`the DRBD resource ${name} has a third host, which Nyx does not support: while that host is off, a failover can be ruled out`,
-        remedy: t`While both replicas are up to date, take DRBD down on the third host. Then remove that host from DRBD's configuration on both nodes, and run there: drbdadm adjust ${name}`,
+        remedy: t`While both replicas are up to date, take DRBD down on the third host. Then remove that host from DRBD's configuration on both nodes, and run there: [[*# drbdadm adjust ${name}]]`,
       }
     : {
         message: t`the DRBD resource ${name} uses DRBD's own quorum, which Nyx does not support: a broken replication link can keep the service down`,
-        remedy: t`On both nodes, set fencing to resource-and-stonith with the fence-peer handler of your cluster manager, set quorum to off, and run: drbdadm adjust ${name}`,
+        remedy: t`On both nodes, set fencing to resource-and-stonith with the fence-peer handler of your cluster manager, set quorum to off, and run: [[*# drbdadm adjust ${name}]]`,
       };

@@ -504,7 +504,7 @@ const sections = {
         keysInstead: insteadOf(
           Object.keys(Defaults.properties),
           (key) =>
-            t`\`${key}\` is a resource default. Write it under \`defaults\`, or use: nyxctl defaults set KEY=VALUE`,
+            t`\`${key}\` is a resource default. Write it under \`defaults\`, or use: [[nyxctl defaults set KEY=VALUE]]`,
         ),
       },
     }),
@@ -515,7 +515,8 @@ const sections = {
       nyx: {
         keysInstead: insteadOf(
           Object.keys(Options.properties),
-          (key) => t`\`${key}\` is a cluster option. Write it under \`options\`, or use: nyxctl options set KEY=VALUE`,
+          (key) =>
+            t`\`${key}\` is a cluster option. Write it under \`options\`, or use: [[nyxctl options set KEY=VALUE]]`,
         ),
       },
     }),

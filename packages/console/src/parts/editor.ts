@@ -2,6 +2,7 @@
  * The configuration editor. CodeMirror runs in a shadow DOM, so that its styles need no exception in the Content
  * Security Policy.
  */
+
 import { autocompletion, type CompletionContext, type CompletionResult } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
 import { yaml } from '@codemirror/lang-yaml';
@@ -19,6 +20,7 @@ import {
 } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import type { ConfigurationProblem } from '@nyx/contract';
+import { withoutCommandMarks } from '@nyx/foundation/commands';
 import { type OfferSources, offersAt } from '../model/completion.ts';
 import { get } from '../session.ts';
 import { texts } from '../texts/index.ts';
@@ -118,7 +120,7 @@ const COLOURS = HighlightStyle.define([
 const place = (state: EditorState, { line, column, severity, message, remedy }: ConfigurationProblem): Diagnostic => {
   const { from, to } = state.doc.line(Math.min(Math.max(1, line), state.doc.lines));
   const at = Math.min(from + column - 1, to);
-  return { from: at, to: Math.max(at, to), severity, message: `${message} ${remedy}` };
+  return { from: at, to: Math.max(at, to), severity, message: withoutCommandMarks(`${message} ${remedy}`) };
 };
 
 /**

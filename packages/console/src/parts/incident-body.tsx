@@ -1,5 +1,7 @@
 /** The content of an opened incident card: the timeline, the steps, and on request every event. */
+
 import type { Incident, IncidentDetail, IncidentStep } from '@nyx/contract';
+import { withoutCommandMarks } from '@nyx/foundation/commands';
 import { useState } from 'preact/hooks';
 import { nodeMs } from '../live.ts';
 import { timelineOf } from '../model/timeline.ts';
@@ -35,7 +37,7 @@ export function IncidentBody({ incident }: { readonly incident: Incident }) {
     ? events.map((event) => ({ ...event, lastAt: event.at, count: 1, level: levels.get(event.message) ?? 'info' }))
     : steps;
   const copy = async (): Promise<void> => {
-    await navigator.clipboard.writeText(reportOf(detail));
+    await navigator.clipboard.writeText(withoutCommandMarks(reportOf(detail)));
     setCopied(true);
   };
   return (

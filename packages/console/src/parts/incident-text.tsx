@@ -10,6 +10,8 @@ export const TONE_OF_LEVEL = { info: 'none', warning: 'warn', error: 'bad' } as 
 export function outcomeText({ outage, ongoing, recoveredAt, cause, level }: Incident): string {
   const t = texts().incident;
   if (outage?.endedAt === null) return outage.certain ? t.stillDown : t.mayBeDown;
+  if (outage && !outage.certain)
+    return t.possibleOutage(outage.downtimeMs === null ? null : duration(outage.downtimeMs));
   if (outage) return outage.downtimeMs === null ? t.awayUnknown : t.away(duration(outage.downtimeMs), outage.estimated);
   if (ongoing) return t.ongoing;
   if (recoveredAt === null || level === 'info') return '';

@@ -1,11 +1,14 @@
 /** Shows the problems of the manager's verdict, each with its cause, its next step and its acknowledgment. */
+
 import type { ClusterVerdict, Countdown, HealthProblem, StatusView } from '@nyx/contract';
+import { quoted } from '@nyx/foundation/printable';
 import { minuteMs, nodeMs, silentS } from '../live.ts';
 import { ACTS } from '../model/acts.ts';
 import { toneOfHealth } from '../model/placement.ts';
 import { texts } from '../texts/index.ts';
 import { moment } from '../texts/times.ts';
 import { ActButton, StepButton } from './act-buttons.tsx';
+import { Steps } from './commands.tsx';
 
 /** Divides the problems between the banner, which shows `first`, and the lists below the diagram. */
 export function divideProblems({ problems }: ClusterVerdict) {
@@ -40,9 +43,9 @@ export function ProblemDetails({ status, problem, isMain = false }: ProblemPrope
       {countdown && silentS.value === 0 ? <RemainingTime {...countdown} /> : null}
       {countdown && !nextStep ? <p class="muted">{texts().problems.noAction}</p> : null}
       {known ? (
-        <p>{texts().problems.acknowledgedBy(known.by, moment(known.at, minuteMs.value), known.reason)}</p>
+        <p>{texts().problems.acknowledgedBy(known.by, moment(known.at, minuteMs.value), quoted(known.reason))}</p>
       ) : (
-        nextStep && <p class="muted">{nextStep.text}</p>
+        nextStep && <Steps steps={nextStep.steps} />
       )}
       <div class="acts" data-step={nextStep?.action?.type}>
         {nextStep?.action && !known ? <StepButton action={nextStep.action} isMain={isMain && !isPlannedWork} /> : null}

@@ -16,6 +16,7 @@ export const PROBE_GAP_MS = 1000;
  */
 export const FINDING_DELAY_MS: Readonly<Record<ProbeFinding, number>> = {
   unanswered: LONG_SILENCE_MS,
+  'answered-locally': 5000,
   'partly-answered': 5000,
   served: 2500,
 };
@@ -25,15 +26,27 @@ export interface ProbeComparison {
   /** The DC has seen the finding last for its delay. */
   readonly isConfirmed: boolean;
   readonly silentOn: readonly string[];
+  readonly answeredOn: readonly string[];
 }
 
-/** Returns how the probes contradict the resources, which are all running or not, or `null` if they do not. */
-export function compareProbes(state: ClusterState, service: string, isRunning: boolean): ProbeComparison | null {
+/**
+ * Returns how the probes contradict the resources, which are all running or not, or `null` if they do not. `hosts` are the
+ * nodes of the service.
+ */
+export function compareProbes(
+  state: ClusterState,
+  service: string,
+  isRunning: boolean,
+  hosts: readonly string[],
+): ProbeComparison | null {
   const reports = state.probes.filter(({ node }) => isNodeOnline(state, node));
   const silentOn = reports.filter(({ silent }) => silent.includes(service)).map(({ node }) => node);
-  const isAnswered = reports.some(({ answered }) => answered.includes(service));
+  const answeredOn = reports.filter(({ answered }) => answered.includes(service)).map(({ node }) => node);
+  const isAnswered = answeredOn.length > 0;
   if (isRunning ? silentOn.length === 0 : !isAnswered || silentOn.length > 0) return null;
-  const finding = !isRunning ? 'served' : isAnswered ? 'partly-answered' : 'unanswered';
+  const isHost = (node: string): boolean => hosts.includes(node);
+  const partly = answeredOn.every(isHost) && !silentOn.every(isHost) ? 'answered-locally' : 'partly-answered';
+  const finding = !isRunning ? 'served' : isAnswered ? partly : 'unanswered';
   // An outage that only the probes have found goes on after a restart of a manager, or a change of the address.
   const incident = findOpenIncident(reportingOf(state).incidents, service);
   const isOngoing = incident?.origin === 'unplanned' && incident.causeSeq === null;
@@ -43,7 +56,7 @@ export function compareProbes(state: ClusterState, service: string, isRunning: b
     reportingOf(state).probeFindings.some(
       (each) => each.service === service && (each.finding === 'served') === !isRunning,
     );
-  return { finding, isConfirmed, silentOn };
+  return { finding, isConfirmed, silentOn, answeredOn };
 }
 
 /** Returns the cluster time since which the probes of all nodes have been silent, once the DC has confirmed that. */

@@ -293,9 +293,10 @@ function withProbe(
     const isProbed = isUnmonitored(health) && probeResultOf(state, id) !== null;
     return isProbed ? withProbe(view, id, { ...assessment, health: { is: 'up', node } }, places) : assessment;
   }
-  const probe = compareProbes(state, id, health.is !== 'down');
+  const probe = compareProbes(state, id, health.is !== 'down', places);
   if (probe === null) return assessment;
-  if (!probe.isConfirmed || probe.finding === 'partly-answered') return { ...assessment, probe };
+  if (!probe.isConfirmed || (probe.finding !== 'served' && probe.answeredOn.length > 0))
+    return { ...assessment, probe };
   if (health.is === 'down') return asServed({ ...assessment, probe }, places);
   const isSudden = health.is === 'up' && stopped.size === 0;
   const sinceMs = unansweredSinceMs(state, id) ?? view.clusterMs;

@@ -26,7 +26,7 @@ import {
   stepOfFold,
 } from './incident-view.ts';
 import { selectOutages } from './saved-outages.ts';
-import { type ServiceOutage, serviceOutages } from './service-outages.ts';
+import { possibleOutages, type ServiceOutage, serviceOutages } from './service-outages.ts';
 
 interface Source {
   readonly state: ClusterState;
@@ -83,7 +83,8 @@ function grouped({ state, configuration }: Source, saved: Saved): readonly Group
   if (cached?.inputs.every((input, index) => input === inputs[index])) return cached.all;
   const serviceOf = (resource: string): string => topLevelName(configuration, resource);
   const entries = allEntries(state, saved);
-  const outages = serviceOutages(entries, reportingOf(state).incidents);
+  const { incidents, probeFindings } = reportingOf(state);
+  const outages = [...serviceOutages(entries, incidents), ...possibleOutages(entries, probeFindings)];
   const unlogged = unloggedOutage(state, outages);
   const explained = outages.map((each) => ({ ...each, causeSeq: each.causeSeq ?? reportingOf(state).lastSeq + 1 }));
   const groups = groupEvents([...entries, ...unlogged], explained, serviceOf);

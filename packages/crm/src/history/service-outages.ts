@@ -3,11 +3,12 @@
  * event log when it has ended.
  */
 
-import type { ServiceIncident } from '../replicated/messages/alert-messages.ts';
+import type { ConfirmedFinding, ServiceIncident } from '../replicated/messages/alert-messages.ts';
 import { isOutage, isUncertain, outagePeriodOf } from '../replicated/state/incidents.ts';
+import { isAnsweredLocally } from '../replicated/state/probe-results.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import type { OutagePeriod } from '../reporting/service-events.ts';
-import { namedIn } from './event-subjects.ts';
+import { eventMs, namedIn } from './event-subjects.ts';
 
 export interface ServiceOutage extends OutagePeriod {
   readonly isCertain: boolean;
@@ -35,4 +36,33 @@ export function serviceOutages(entries: readonly StoredEntry[], current: readonl
   for (const incident of current.filter((each) => isOutage(each, outagePeriodOf(each))))
     add(outagePeriodOf(incident), !isUncertain(incident), []);
   return outages;
+}
+
+/**
+ * Returns the periods in which a service answered only its own host. One whose end was not logged, and that is not among
+ * the `current` findings, ended at an unknown time.
+ */
+export function possibleOutages(
+  entries: readonly StoredEntry[],
+  current: readonly ConfirmedFinding[],
+): ServiceOutage[] {
+  const own = entries.filter(({ code }) => code === 'possible-outage-began' || code === 'possible-outage-ended');
+  return [...Map.groupBy(own, ({ parameters }) => String(parameters.service))].flatMap(([service, events]) =>
+    events.flatMap((began, index): ServiceOutage[] => {
+      if (began.code !== 'possible-outage-began') return [];
+      const next = events[index + 1];
+      const ended = next?.code === 'possible-outage-ended' ? next : undefined;
+      const startMs = Number(began.parameters.startMs);
+      const isOngoing = !next && isAnsweredLocally(current, service);
+      const endMs = isOngoing ? null : eventMs(ended ?? began);
+      // The two events can have the wall clocks of different nodes.
+      const downtimeMs = ended
+        ? (ended.clusterMs ?? eventMs(ended)) - (began.clusterMs ?? eventMs(began)) + eventMs(began) - startMs
+        : null;
+      const reports = ended ? [ended] : [];
+      return [
+        { service, causeSeq: began.seq, startMs, endMs, downtimeMs, isEstimated: false, isCertain: false, reports },
+      ];
+    }),
+  );
 }

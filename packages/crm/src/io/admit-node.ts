@@ -2,13 +2,13 @@
 import { readFile, stat } from 'node:fs/promises';
 import { type ClusterConfiguration, nodeOfHost, SECRETS_DIRECTORY } from '@nyx/config';
 import type { ClusterService, JoiningNode, JoinPreview, NodeFiles, Submitter } from '@nyx/contract';
-import { joinSentences, type Log, NyxError, t } from '@nyx/foundation';
+import { joinSentences, type Log, marked, NyxError, t } from '@nyx/foundation';
 import { refuseWritableSecret } from '@nyx/foundation/files';
 import type { ResolveSecret } from '../ports.ts';
 import type { QueryWorker } from '../query-worker/index.ts';
 import { isOnline } from '../replicated/machines/node-machine.ts';
 import { replacementRefusal } from '../replicated/rules/replacement.ts';
-import type { ClusterState } from '../replicated/state/cluster-state.ts';
+import { type ClusterState, findNode } from '../replicated/state/cluster-state.ts';
 import type { KeptDocument } from '../replicated/state/document-revisions.ts';
 
 type ListedCluster = Pick<ClusterConfiguration, 'cluster' | 'nodes' | 'keyFile'> & { readonly document: string };
@@ -38,7 +38,7 @@ function refuseChangedFiles({ nodes, committed }: Readonly<ClusterState>): void 
   if (!changed?.file) return;
   const [node, { path }] = [changed.name, changed.file];
   throw new NyxError('NYX_CLUSTER_FILE_DIFFERS', t`${path} on ${node} differs from the current configuration`, {
-    remedy: `To discard the local changes, run on ${node}: nyxctl config show --output ${path}. Then join the new host again.`,
+    remedy: marked`To discard the local changes, run on ${node}: [[${node}# nyxctl config show --output ${path}]]. Then join the new host again.`,
   });
 }
 
@@ -51,10 +51,28 @@ function refusePendingSettings({ service }: AdmissionHost): void {
   throw new NyxError(code, pending.summary, { remedy });
 }
 
+const identityOf = ({ name, addresses }: JoiningNode) => ({
+  hostName: name,
+  addresses: addresses.map((each) => each.replace(/\/.*/, '')),
+});
+
 function refuseKnown({ name }: JoiningNode, { nodes }: Readonly<ClusterState>): void {
   const known = nodes.find((node) => node.name === name);
   if (!known || known.condition === 'never-seen') return;
   throw new NyxError('NYX_CLUSTER_NODE_EXISTS', `${name} has already joined this cluster`);
+}
+
+/** A reinstalled host can have another name, but keeps the addresses of its node. */
+function refuseKnownAddress(host: AdmissionHost, newcomer: JoiningNode): void {
+  const node = nodeOfHost(host.configuration()?.nodes ?? [], identityOf(newcomer));
+  if (!node || node.name === newcomer.name || findNode(host.state(), node.name)?.condition === 'never-seen') return;
+  throw new NyxError(
+    'NYX_CLUSTER_NODE_EXISTS',
+    t`${newcomer.name} has the name or an address of the node ${node.name}`,
+    {
+      remedy: t`A new node needs its own. If this host replaces ${node.name}, join with another invitation. To create it, run on a node of the cluster: [[?# nyxctl invitation create --replace ${node.name}]]`,
+    },
+  );
 }
 
 function refuseUnlessReplaceable(name: string, state: ClusterState): void {
@@ -84,8 +102,7 @@ function fixedCluster(host: AdmissionHost, newcomer: JoiningNode): ListedCluster
   const { version, document } = state.committed;
   const fixed = version === null ? host.initial : configuration?.observing && { ...configuration, document };
   if (!fixed) return null;
-  const addresses = newcomer.addresses.map((each) => each.replace(/\/.*/, ''));
-  const node = nodeOfHost(fixed.nodes, { hostName: newcomer.name, addresses });
+  const node = nodeOfHost(fixed.nodes, identityOf(newcomer));
   if (!node)
     throw new NyxError(
       'NYX_CLUSTER_UNKNOWN_NODE',
@@ -106,8 +123,10 @@ async function filesOf(
 }
 
 async function draftAdmission(host: AdmissionHost, newcomer: JoiningNode, requester: Submitter, replaces?: string) {
-  if (replaces === undefined) refuseKnown(newcomer, host.state());
-  else refuseUnlessReplaceable(replaces, host.state());
+  if (replaces === undefined) {
+    refuseKnown(newcomer, host.state());
+    refuseKnownAddress(host, newcomer);
+  } else refuseUnlessReplaceable(replaces, host.state());
   const revisions = host.revisions();
   const [current] = revisions;
   const keyFile = host.configuration()?.keyFile;

@@ -3,7 +3,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { JournalEntry } from '@nyx/contract';
-import { translatedResponse } from '@nyx/foundation';
+import { forPrograms } from '@nyx/foundation';
 import type { ClusterModel } from '@nyx/scheduler';
 import { readDocument } from '../environment.ts';
 import { configurationOf } from '../replicated/apply/commands/changes.ts';
@@ -29,7 +29,7 @@ export interface StoredCluster {
 export async function readStoredCluster(directory: string): Promise<StoredCluster> {
   const path = join(directory, 'state.log');
   const { log } = readStateFile(await readFile(path), path);
-  const state = translatedResponse(new StateLog().recover(log, path)?.state);
+  const state = forPrograms(new StateLog().recover(log, path)?.state);
   if (!state) throw unreadable(`${path} contains no state yet`);
   return {
     events: reportingOf(state).journal.map(renderEntry),

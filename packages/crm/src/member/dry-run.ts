@@ -140,7 +140,7 @@ export function dryRunCommand(
   const { state, quorate } = basis;
   // These members would first agree on a state, which may differ from this node's.
   if (command.type === 'recover' && (basis.partitionRole === 'non-primary' || !quorate)) {
-    const message = t`the dry run cannot predict which resources would start: the remaining nodes schedule resources only after nyxctl recover has run`;
+    const message = t`the dry run cannot predict which resources would start: the remaining nodes schedule resources only after \`nyxctl recover\` has run`;
     return refused({ code: 'NYX_CLUSTER_NOT_READY', message });
   }
   const context = contextOf(basis, environment);

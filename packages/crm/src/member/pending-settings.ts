@@ -5,7 +5,7 @@
 
 import { type ClusterConfiguration, keepsLinks, type LocalPart, localDifferences } from '@nyx/config';
 import type { NodeProblem } from '@nyx/contract';
-import { joinSentences, listedInFull, t } from '@nyx/foundation';
+import { inSteps, joinSentences, listedInFull, t } from '@nyx/foundation';
 import { wouldHaveQuorum } from '../replicated/rules/authority.ts';
 import { warning } from '../reporting/warning.ts';
 
@@ -58,12 +58,17 @@ function procedure({ self, path, ring }: RunningSettings, configuration: Cluster
   if (allAtOnce.length > 0 || (needsReload && restart.length > 0) || !keepsLinks(ring, configuration))
     return [
       t`All nodes must restart together. Services keep running, but cannot fail over meanwhile.`,
-      t`First run: nyxctl maintenance on. On every node, run: nyxctl config show --output ${path} && systemctl stop nyxd. When all have stopped, run on every node: systemctl start nyxd. When all are online, run: nyxctl maintenance off`,
+      inSteps([
+        t`First run: [[nyxctl maintenance on]].`,
+        t`On every node, run: [[*# nyxctl config show --output ${path} && systemctl stop nyxd]].`,
+        t`When all have stopped, run on every node: [[*# systemctl start nyxd]].`,
+        t`When all are online, run: [[nyxctl maintenance off]]`,
+      ]),
     ];
-  if (needsReload) return [t`Run on ${self}: nyxctl config show --output ${path} && nyxctl reload`];
+  if (needsReload) return [t`Run on ${self}: [[${self}# nyxctl config show --output ${path} && nyxctl reload]]`];
   return [
     effectOfRestart(self, configuration),
-    t`Restart one node at a time, while all nodes are online. Run on ${self}: nyxctl config show --output ${path} && systemctl restart nyxd`,
+    t`Restart one node at a time, while all nodes are online. Run on ${self}: [[${self}# nyxctl config show --output ${path} && systemctl restart nyxd]]`,
   ];
 }
 

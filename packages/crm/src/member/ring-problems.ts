@@ -9,7 +9,7 @@ import { warning } from '../reporting/warning.ts';
 import type { RingWatch } from './ring-watch.ts';
 
 export const remedyOfUnusableLink = (node: string): string =>
-  t`On ${node}, restore the address, or stop the process that holds the port. It is named in the log: journalctl -u nyxd`;
+  t`On ${node}, restore the address, or stop the process that holds the port. It is named in the log: [[${node}# journalctl -u nyxd]]`;
 
 /** The subject of an unusable link is its number, by which the verdict makes it the cause of that link's outage. */
 export function linkProblems(self: string, links: readonly LinkView[]): readonly NodeProblem[] {
@@ -22,7 +22,7 @@ export function linkProblems(self: string, links: readonly LinkView[]): readonly
 }
 
 /** Converts the ring's rejection of a peer into a refusal. The manager gets no messages from such a peer. */
-function refusalByRing({ peer, reason, cause }: RingStatus['refusedPeers'][number]) {
+export function refusalByRing({ peer, reason, cause }: RingStatus['refusedPeers'][number]) {
   if (cause === 'duplicate-node') return { code: 'NYX_CLUSTER_DUPLICATE_NODE', reason } as const;
   if (cause === 'unauthenticated') {
     const message = t`unauthenticated datagrams that claim to be from ${peer} are dropped: ${reason}`;

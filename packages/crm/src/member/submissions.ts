@@ -120,7 +120,7 @@ function moveRefusal(view: ConfiguredView, resource: string, to: string | null):
   const [unfit] = to === null ? assignedNodes.flatMap((node) => targetRefusal(view.state, node) ?? []) : [];
   if (unfit) return unfit;
   const code = 'NYX_CLUSTER_MOVE_REFUSED';
-  const remedy = t`To see the details, run: nyxctl why ${to === null ? resource : `${resource} ${to}${isPromotable ? ' --role promoted' : ''}`}`;
+  const remedy = t`To see the details, run: [[nyxctl why ${to === null ? resource : `${resource} ${to}${isPromotable ? ' --role promoted' : ''}`}]]`;
   if (to === null && assignedNodes.length === 0)
     return {
       code,
@@ -136,7 +136,7 @@ function moveRefusal(view: ConfiguredView, resource: string, to: string | null):
   return {
     code,
     message: t`${resource} would not stay on ${listed(assignedNodes)}: its preference for ${elsewhere} outweighs its stickiness, so it would move there immediately`,
-    remedy: t`Raise its stickiness, or lower its preference for ${elsewhere}. To see the scores, run: nyxctl why ${resource} --scores`,
+    remedy: t`Raise its stickiness, or lower its preference for ${elsewhere}. To see the scores, run: [[nyxctl why ${resource} --scores]]`,
   };
 }
 

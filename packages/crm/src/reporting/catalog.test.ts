@@ -33,7 +33,7 @@ it('names the requester and the version in the event of a command, but not in it
   const summary = { code: 'user-deleted', parameters: { name: 'bob' } } as const;
   expect(messageOf(summary)).toBe('user bob was deleted');
   expect(messageOf(attributed(summary, { requester: { by: 'alice', reason: 'left' }, version: 7 }))).toBe(
-    'user bob was deleted (version 7, by alice: left)',
+    'user bob was deleted (version 7, by alice: “left”)',
   );
 });
 

@@ -1,7 +1,7 @@
 /** The summaries of accepted commands. A summary is both the reply to the client and, with its requester, an event. */
 
 import { describeFailoverStep, describeRole, type FailoverStep, type JournalKind, type Requester } from '@nyx/contract';
-import { describeDuration, durationInWords, joinClauses, listed, listedInFull, t } from '@nyx/foundation';
+import { describeDuration, durationInWords, joinClauses, listed, listedInFull, quoted, t } from '@nyx/foundation';
 import { type EventOf, event, isOrAre, type Names, type Template } from './template.ts';
 
 /** The parameters that the event of a command has in addition to those of its summary. */
@@ -23,10 +23,11 @@ function command<Parameters = unknown>(
 }
 
 function withRequester(summary: string, { by, reason }: Requester, version?: number): string {
-  if (version === undefined) return reason === '' ? t`${summary} (by ${by})` : t`${summary} (by ${by}: ${reason})`;
+  if (version === undefined)
+    return reason === '' ? t`${summary} (by ${by})` : t`${summary} (by ${by}: ${quoted(reason)})`;
   return reason === ''
     ? t`${summary} (version ${version}, by ${by})`
-    : t`${summary} (version ${version}, by ${by}: ${reason})`;
+    : t`${summary} (version ${version}, by ${by}: ${quoted(reason)})`;
 }
 
 export const COMMAND_EVENTS = {

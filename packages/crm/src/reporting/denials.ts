@@ -36,7 +36,7 @@ export function denialRefusal(denial: Denial, lost: Names, isFencingSuspended: b
   const message = denialReason(denial, lost);
   if (denial !== 'peer-not-fenced') {
     // The usual remedy suggests `recover`, but the peer may have won. Only the status knows.
-    const remedy = denial === 'witness-not-won' && { remedy: t`To see how to proceed, run: nyxctl status` };
+    const remedy = denial === 'witness-not-won' && { remedy: t`To see how to proceed, run: [[nyxctl status]]` };
     return { code: 'NYX_CLUSTER_NOT_QUORATE', message: t`${message}, so it cannot change the cluster`, ...remedy };
   }
   const code = 'NYX_CLUSTER_PEER_LOST';
@@ -45,10 +45,10 @@ export function denialRefusal(denial: Denial, lost: Names, isFencingSuspended: b
   return {
     code,
     message: t`${message}; automatic fencing is suspended while all resources are unmanaged or in maintenance mode`,
-    remedy: t`Fence it with: nyxctl node fence ${peer} --confirm=${peer}. A change that makes any resource managed again also fences it.`,
+    remedy: t`Fence it with: [[nyxctl node fence ${peer} --confirm=${peer}]]. A change that makes any resource managed again also fences it.`,
   };
 }
 
 /** The advice of an observer that lacks a node. Pacemaker recovers the resources, so `recover` would not help. */
 export const observerRemedy = (): string =>
-  t`Start Nyx on every node. If a handover was interrupted and a node has died, run: nyxctl adopt --undo`;
+  t`Start Nyx on every node. If a handover was interrupted and a node has died, run: [[nyxctl adopt --undo]]`;

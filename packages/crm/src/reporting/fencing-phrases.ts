@@ -22,7 +22,7 @@ export const FENCING_PHRASES = {
   // Why fencing is impossible or has failed
   'device-untrusted': ({ distrustReason, needsCleanup }: With<'distrustReason'> & { needsCleanup: boolean }) =>
     needsCleanup
-      ? t`${distrustReason}, so the device is not trusted until you run nyxctl cleanup`
+      ? t`${distrustReason}, so the device is not trusted until you run \`nyxctl cleanup\``
       : t`${distrustReason}, so the device is not trusted`,
   'no-device': ({ target, awaitsWatchdog }: With<'target'> & { awaitsWatchdog: boolean }) =>
     awaitsWatchdog
@@ -44,7 +44,7 @@ export const FENCING_PHRASES = {
 
   // Why fencing is delayed
   'time-unmeasured': ({ device }: With<'device'>) =>
-    t`fencing time not yet measured for ${device}; see nyxctl fence-device measure --help`,
+    t`fencing time not yet measured for ${device}; see \`nyxctl fence-device measure --help\``,
   'time-measured': ({ device }: With<'device'>) => t`fencing time measured with ${device}`,
   'time-estimated': ({ device }: With<'device'>) => t`fencing time of ${device}, with a safety margin`,
   'time-without-device': ({ target }: With<'target'>) => t`no device can fence ${target}`,

@@ -5,7 +5,7 @@
  */
 
 import { describeRole } from '@nyx/contract';
-import { listed, listedInFull, type NyxErrorCode, t } from '@nyx/foundation';
+import { listed, listedInFull, type NyxErrorCode, quoted, t } from '@nyx/foundation';
 import { type Phrase, renderPhrase } from './phrases.ts';
 import type { Names, With } from './template.ts';
 
@@ -19,7 +19,7 @@ export interface Refusal {
 const shortened = (name: string): string => (name.length > 40 ? `${name.slice(0, 40)}...` : name);
 
 const giveUpRemedy = (resource: string, node: string | null): string =>
-  t`Let the other nodes synchronize with ${node} first. Only if it is permanently lost and powered off, give up its newer writes on the node with the other replica: nyxctl recover --confirm=${node} --use-local-data=${resource}`;
+  t`Let the other nodes synchronize with ${node} first. Only if it is permanently lost and powered off, give up its newer writes on the node with the other replica: [[?# nyxctl recover --confirm=${node} --use-local-data=${resource}]]`;
 
 const REFUSALS = {
   // Unknown names
@@ -38,7 +38,7 @@ const REFUSALS = {
   'not-acknowledgeable': ({ id }: With<'id'>) => ({
     code: 'NYX_CLUSTER_ACKNOWLEDGMENT_REFUSED',
     message: t`${id} cannot be acknowledged, because it is not a lasting warning that all nodes know about`,
-    remedy: t`Fix the problem. For the next step, run: nyxctl status`,
+    remedy: t`Fix the problem. For the next step, run: [[nyxctl status]]`,
   }),
   'reason-missing': ({ id }: With<'id'>) => ({
     code: 'NYX_CLUSTER_ACKNOWLEDGMENT_REFUSED',
@@ -100,7 +100,7 @@ const REFUSALS = {
   'too-many-tokens': ({ max }: { max: number }) => ({
     code: 'NYX_API_TOKEN_EXISTS',
     message: t`the cluster already has the maximum of ${max} tokens`,
-    remedy: t`Revoke an unused token: nyxctl token remove NAME`,
+    remedy: t`Revoke an unused token: [[nyxctl token remove NAME]]`,
   }),
   'unknown-token': ({ name }: With<'name'>) => ({
     code: 'NYX_API_UNKNOWN_TOKEN',
@@ -123,12 +123,12 @@ const REFUSALS = {
   'replaced-node-online': ({ node }: With<'node'>) => ({
     code: 'NYX_CLUSTER_NODE_IN_USE',
     message: t`cannot replace ${node}: it is still a member of the cluster`,
-    remedy: t`On ${node}, run: systemctl disable --now nyxd`,
+    remedy: t`On ${node}, run: [[${node}# systemctl disable --now nyxd]]`,
   }),
   'replaced-node-not-off': ({ node }: With<'node'>) => ({
     code: 'NYX_CLUSTER_NODE_IN_USE',
     message: t`cannot replace ${node}: it may still be running resources`,
-    remedy: t`Verify that ${node} is powered off, and then run: nyxctl recover --confirm=${node}`,
+    remedy: t`Verify that ${node} is powered off, and then run: [[nyxctl recover --confirm=${node}]]`,
   }),
   'replaced-node-has-data': ({ node, resource }: With<'node' | 'resource'>) => ({
     code: 'NYX_CLUSTER_PROMOTION_CLAIMED',
@@ -145,7 +145,7 @@ const REFUSALS = {
   'cluster-not-created': () => ({
     code: 'NYX_CLUSTER_NOT_READY',
     message: t`the cluster has not been created yet`,
-    remedy: t`To see what it is waiting for, run: nyxctl status`,
+    remedy: t`To see what it is waiting for, run: [[nyxctl status]]`,
   }),
   'change-in-progress': () => ({
     code: 'NYX_CLUSTER_OVERTAKEN',
@@ -157,8 +157,8 @@ const REFUSALS = {
     message:
       reason === ''
         ? t`your change is based on version ${base}, but ${by} has since changed the configuration to version ${version}`
-        : t`your change is based on version ${base}, but ${by} has since changed the configuration to version ${version} (${reason})`,
-    remedy: t`See what changed with: nyxctl config diff ${base}. Then redo your change on the current configuration.`,
+        : t`your change is based on version ${base}, but ${by} has since changed the configuration to version ${version} (${quoted(reason)})`,
+    remedy: t`See what changed with: [[nyxctl config diff ${base}]]. Then redo your change on the current configuration.`,
   }),
   'node-id-changed': ({ name, from, to }: With<'name'> & { from: number; to: number }) => ({
     code: 'NYX_CLUSTER_NODE_ID_CHANGED',
@@ -175,7 +175,7 @@ const REFUSALS = {
       mayRun.length === 0
         ? t`cannot remove ${node} from the configuration: it has neither left the cluster nor been fenced`
         : t`cannot remove ${node} from the configuration: it may be running ${listed(mayRun)}`,
-    remedy: t`On ${node}, run: nyxctl daemon stop. If it does not respond, fence it, which interrupts its services: nyxctl node fence ${node} --confirm=${node}`,
+    remedy: t`On ${node}, run: [[${node}# nyxctl daemon stop]]. If it does not respond, fence it, which interrupts its services: [[nyxctl node fence ${node} --confirm=${node}]]`,
   }),
   'no-majority-after-change': ({ present }: { present: Names }) => ({
     code: 'NYX_CLUSTER_NODE_IN_USE',
@@ -185,17 +185,17 @@ const REFUSALS = {
   'resource-on-absent-node': ({ resource, node }: With<'resource' | 'node'>) => ({
     code: 'NYX_CLUSTER_RESOURCE_IN_USE',
     message: t`cannot remove or rename ${resource}: it may be running on ${node}, which is offline and has not been fenced`,
-    remedy: t`Start nyxd on ${node}, and repeat the change. If that node cannot return, run: nyxctl node fence ${node} --confirm=${node}`,
+    remedy: t`Start nyxd on ${node}, and repeat the change. If that node cannot return, run: [[nyxctl node fence ${node} --confirm=${node}]]`,
   }),
   'unmanaged-resource-in-use': ({ resource, node, target }: With<'resource' | 'node' | 'target'>) => ({
     code: 'NYX_CLUSTER_RESOURCE_IN_USE',
     message: t`cannot remove ${resource} from the configuration: it is unmanaged and may be running on ${node}, so Nyx would not stop it`,
-    remedy: t`Stop it manually, then run: nyxctl cleanup ${resource}. Or make it managed (is-managed: true, or nyxctl maintenance off ${target}), so that Nyx stops it on removal.`,
+    remedy: t`Stop it manually, then run: [[nyxctl cleanup ${resource}]]. Or make it managed (is-managed: true, or \`nyxctl maintenance off ${target}\`), so that Nyx stops it on removal.`,
   }),
   'change-not-written': ({ node, reason }: With<'node' | 'reason'>) => ({
     code: 'NYX_CLUSTER_NOT_DURABLE',
     message: t`${node} cannot write changes to its disk: ${reason}`,
-    remedy: t`Repair the disk of ${node}, and repeat the command. If the other nodes can run the cluster without ${node}, you can instead stop nyxd there, or fence it, which interrupts its services: nyxctl node fence ${node} --confirm=${node}`,
+    remedy: t`Repair the disk of ${node}, and repeat the command. If the other nodes can run the cluster without ${node}, you can instead stop nyxd there, or fence it, which interrupts its services: [[nyxctl node fence ${node} --confirm=${node}]]`,
   }),
   'target-unfit': ({ node, reason }: With<'node' | 'reason'>) => ({
     code: 'NYX_CLUSTER_NODE_UNFIT',
@@ -211,13 +211,13 @@ const REFUSALS = {
     code: 'NYX_CLUSTER_NODE_UNFIT',
     message: t`cannot stop ${resource}: ${reason}`,
     remedy: hasSuccessor
-      ? t`Repair ${node}, and repeat the command. If nyxctl status says that another node takes over, you can instead fence it, which interrupts its services: nyxctl node fence ${node} --confirm=${node}`
+      ? t`Repair ${node}, and repeat the command. If \`nyxctl status\` says that another node takes over, you can instead fence it, which interrupts its services: [[nyxctl node fence ${node} --confirm=${node}]]`
       : t`Repair ${node}, and repeat the command.`,
   }),
   'secret-unreadable': ({ node, resource, secret, reason }: With<'node' | 'resource' | 'secret' | 'reason'>) => ({
     code: 'NYX_HOST_SECRET_MISSING',
     message: t`the change was not applied, because ${node} cannot read the secret ${secret} of ${resource}: ${reason}`,
-    remedy: t`Run nyxctl secret set ${secret}, and then repeat the change.`,
+    remedy: t`Run \`nyxctl secret set ${secret}\`, and then repeat the change.`,
   }),
   'migration-in-progress': ({ resource, node }: With<'resource' | 'node'>) => ({
     code: 'NYX_CLUSTER_RESOURCE_IN_USE',
@@ -240,22 +240,22 @@ const REFUSALS = {
     remedy:
       removed === node
         ? giveUpRemedy(resource, node)
-        : t`Let the other nodes synchronize with ${node} first. To discard that data instead, run: /run/nyx/programs/drbd-unfence-peer ${resource}`,
+        : t`Let the other nodes synchronize with ${node} first. To discard that data instead, run: [[/run/nyx/programs/drbd-unfence-peer ${resource}]]`,
   }),
   'only-observing': () => ({
     code: 'NYX_CLUSTER_NOT_MANAGED',
     message: t`Nyx only observes the resources of Pacemaker`,
-    remedy: t`To hand the resources over to Nyx, run: nyxctl adopt`,
+    remedy: t`To hand the resources over to Nyx, run: [[nyxctl adopt]]`,
   }),
   'observed-node-busy': ({ node }: With<'node'>) => ({
     code: 'NYX_CLUSTER_NOT_MANAGED',
     message: t`Nyx only observes the resources of Pacemaker, and cannot move them off ${node}`,
-    remedy: t`Put ${node} in standby in Pacemaker first. To hand the resources over to Nyx instead, run: nyxctl adopt`,
+    remedy: t`Put ${node} in standby in Pacemaker first. To hand the resources over to Nyx instead, run: [[nyxctl adopt]]`,
   }),
   'observing-edited': () => ({
     code: 'NYX_CLUSTER_NOT_MANAGED',
     message: t`the key observing cannot be added or removed by an edit, because only one cluster manager may be in control`,
-    remedy: t`To hand the resources over to Nyx, run: nyxctl adopt. To hand them back, run: nyxctl adopt --undo`,
+    remedy: t`To hand the resources over to Nyx, run: [[nyxctl adopt]]. To hand them back, run: [[nyxctl adopt --undo]]`,
   }),
   'resource-unmanaged': ({ resource }: With<'resource'>) => ({
     code: 'NYX_CLUSTER_NOT_MANAGED',
@@ -270,20 +270,20 @@ const REFUSALS = {
     code: 'NYX_CLUSTER_NOT_MANAGED',
     message: t`cannot start or stop ${resource} while ${target ?? t`the cluster`} is in maintenance mode`,
     remedy: isConfigured
-      ? t`Remove maintenance: true from the configuration first: nyxctl config edit`
+      ? t`Remove maintenance: true from the configuration first: [[nyxctl config edit]]`
       : target === null
-        ? t`End maintenance mode first: nyxctl maintenance off`
-        : t`End maintenance mode first: nyxctl maintenance off ${target}`,
+        ? t`End maintenance mode first: [[nyxctl maintenance off]]`
+        : t`End maintenance mode first: [[nyxctl maintenance off ${target}]]`,
   }),
   'parent-stopped': ({ resource, parent, by }: With<'resource' | 'by'> & { parent: string | null }) => ({
     code: 'NYX_CLUSTER_START_REFUSED',
     message: t`${resource} is part of ${parent}, which was stopped by ${by}`,
-    remedy: t`Start ${parent} instead: nyxctl start ${parent}`,
+    remedy: t`Start ${parent} instead: [[nyxctl start ${parent}]]`,
   }),
   'resource-retired': ({ resource }: With<'resource'>) => ({
     code: 'NYX_CLUSTER_START_REFUSED',
     message: t`cannot start ${resource}: it was removed from the configuration or replaced`,
-    remedy: t`Wait until it has stopped on every node. To undo the change, run: nyxctl config rollback VERSION`,
+    remedy: t`Wait until it has stopped on every node. To undo the change, run: [[nyxctl config rollback VERSION]]`,
   }),
   'target-role-stopped': ({ resource }: With<'resource'>) => ({
     code: 'NYX_CLUSTER_START_REFUSED',
@@ -292,7 +292,7 @@ const REFUSALS = {
   'restart-not-running': ({ resource }: With<'resource'>) => ({
     code: 'NYX_CLUSTER_START_REFUSED',
     message: t`cannot restart ${resource}: it is not running on any node`,
-    remedy: t`To see why, run: nyxctl why ${resource}`,
+    remedy: t`To see why, run: [[nyxctl why ${resource}]]`,
   }),
   'move-not-running': ({ resource, role }: With<'resource'> & { role: 'running' | 'promoted' }) => ({
     code: 'NYX_CLUSTER_MOVE_REFUSED',
@@ -300,12 +300,12 @@ const REFUSALS = {
       role === 'promoted'
         ? t`cannot move ${resource}: it is not promoted on any node`
         : t`cannot move ${resource}: it is not running on any node`,
-    remedy: t`To see why, run: nyxctl status`,
+    remedy: t`To see why, run: [[nyxctl status]]`,
   }),
   'move-unmanaged': ({ resource }: With<'resource'>) => ({
     code: 'NYX_CLUSTER_MOVE_REFUSED',
     message: t`cannot move ${resource}: it is unmanaged`,
-    remedy: t`To see why it is unmanaged, run: nyxctl why ${resource}`,
+    remedy: t`To see why it is unmanaged, run: [[nyxctl why ${resource}]]`,
   }),
   'move-already-there': ({ resource, role, to }: With<'resource' | 'to'> & { role: 'running' | 'promoted' }) => ({
     code: 'NYX_CLUSTER_MOVE_REFUSED',
@@ -315,7 +315,7 @@ const REFUSALS = {
   'move-to-standby': ({ resource, node }: With<'resource' | 'node'>) => ({
     code: 'NYX_CLUSTER_MOVE_REFUSED',
     message: t`cannot move ${resource}: ${node} is in standby`,
-    remedy: t`To take it out of standby, run: nyxctl unstandby ${node}`,
+    remedy: t`To take it out of standby, run: [[nyxctl unstandby ${node}]]`,
   }),
   'move-to-offline': ({ resource, node }: With<'resource' | 'node'>) => ({
     code: 'NYX_CLUSTER_MOVE_REFUSED',
@@ -342,7 +342,7 @@ const REFUSALS = {
   'replica-down': ({ resource, node }: With<'resource' | 'node'>) => ({
     code: 'NYX_CLUSTER_DATA_UNUSABLE',
     message: t`the replica of ${resource} is not running on ${node}`,
-    remedy: t`End any standby of ${node}, and repeat the command once the replica has started. For other causes, run: nyxctl why ${resource}`,
+    remedy: t`End any standby of ${node}, and repeat the command once the replica has started. For other causes, run: [[nyxctl why ${resource}]]`,
   }),
   'replica-incomplete': ({ resource, node, disk }: With<'resource' | 'node'> & { disk: string }) => ({
     code: 'NYX_CLUSTER_DATA_UNUSABLE',
@@ -375,37 +375,37 @@ const REFUSALS = {
   'confirmation-incomplete': ({ unconfirmed, pending }: { unconfirmed: Names; pending: Names }) => ({
     code: 'NYX_CLUSTER_CONFIRMATION',
     message: t`${listedInFull(unconfirmed)} must also be confirmed as powered off`,
-    remedy: t`After you have verified that each node is powered off, run: nyxctl recover --confirm=${pending.join(',')}`,
+    remedy: t`After you have verified that each node is powered off, run: [[nyxctl recover --confirm=${pending.join(',')}]]`,
   }),
   'confirmation-outdated': () => ({
     code: 'NYX_CLUSTER_NOT_READY',
     message: t`the confirmation that the missing nodes are powered off is out of date: the membership has changed, or the cluster has already resumed`,
-    remedy: t`To see which nodes the cluster is waiting for now, run: nyxctl recover`,
+    remedy: t`To see which nodes the cluster is waiting for now, run: [[nyxctl recover]]`,
   }),
   'peer-restarting': ({ node }: With<'node'>) => ({
     code: 'NYX_CLUSTER_OTHER_RESTARTS',
     message: t`${node} is restarting and has not rejoined yet`,
-    remedy: t`Wait until ${node} is online again: nyxctl status --watch`,
+    remedy: t`Wait until ${node} is online again: [[nyxctl status --watch]]`,
   }),
   'peer-leaving': ({ node }: With<'node'>) => ({
     code: 'NYX_CLUSTER_OTHER_RESTARTS',
     message: t`${node} is leaving the cluster and is still handing over its resources`,
-    remedy: t`Wait until ${node} has left: nyxctl status --watch`,
+    remedy: t`Wait until ${node} has left: [[nyxctl status --watch]]`,
   }),
   'successor-preparing': ({ node }: With<'node'>) => ({
     code: 'NYX_CLUSTER_OTHER_RESTARTS',
     message: t`${node} cannot hand over yet, because resources are still starting or synchronizing`,
-    remedy: t`Wait until another node can take over: nyxctl status --watch`,
+    remedy: t`Wait until another node can take over: [[nyxctl status --watch]]`,
   }),
   'watchdog-still-armed': ({ node }: With<'node'>) => ({
     code: 'NYX_CLUSTER_RESTART_REFUSED',
     message: t`${node} could not disarm its watchdog, so a restart could reset the host`,
-    remedy: t`Check that both nodes are online and can write their state: nyxctl status`,
+    remedy: t`Check that both nodes are online and can write their state: [[nyxctl status]]`,
   }),
   'witness-in-use': () => ({
     code: 'NYX_CLUSTER_NOT_READY',
     message: t`the nodes cannot be changed while both use a witness`,
-    remedy: t`Remove the witness first: nyxctl witness remove`,
+    remedy: t`Remove the witness first: [[nyxctl witness remove]]`,
   }),
   'last-node-standby': ({ resources, nodes }: { resources: Names; nodes: Names }) => ({
     code: 'NYX_CLUSTER_SERVICE_STOPS',
@@ -438,7 +438,7 @@ const REFUSALS = {
     message: confirm
       ? t`fencing powers off ${name} and must be confirmed with that name, not with ${confirm}`
       : t`fencing powers off ${name} and must be confirmed with that name`,
-    remedy: t`Confirm it with: nyxctl node fence ${name} --confirm=${name}`,
+    remedy: t`Confirm it with: [[nyxctl node fence ${name} --confirm=${name}]]`,
   }),
   'no-fence-device': ({ name }: With<'name'>) => ({
     code: 'NYX_CLUSTER_NO_FENCE_DEVICE',
@@ -484,12 +484,12 @@ const REFUSALS = {
   'test-from-target': ({ name, other }: With<'name'> & { other: string | null }) => ({
     code: 'NYX_CLUSTER_FAILOVER_TEST_REFUSED',
     message: t`cannot run this test from ${name}: it would power off the node that runs the command`,
-    remedy: t`On ${other ?? t`another node`}, run: nyxctl failover test ${name}`,
+    remedy: t`On ${other ?? t`another node`}, run: [[?# nyxctl failover test ${name}]]`,
   }),
   'test-unsettled': () => ({
     code: 'NYX_CLUSTER_FAILOVER_TEST_REFUSED',
     message: t`the cluster still has actions in progress`,
-    remedy: t`Wait until the cluster has settled: nyxctl status --watch`,
+    remedy: t`Wait until the cluster has settled: [[nyxctl status --watch]]`,
   }),
   'test-without-takeover': ({ resources, why }: { resources: Names; why: Phrase }) => ({
     code: 'NYX_CLUSTER_FAILOVER_TEST_REFUSED',
@@ -507,12 +507,12 @@ const REFUSALS = {
   'measurement-from-target': ({ name }: With<'name'>) => ({
     code: 'NYX_CLUSTER_MEASUREMENT_REFUSED',
     message: t`the measurement would power off ${name}, which runs the command`,
-    remedy: t`On another node, run: nyxctl fence-device measure ${name}`,
+    remedy: t`On another node, run: [[?# nyxctl fence-device measure ${name}]]`,
   }),
   'measurement-needs-standby': ({ name }: With<'name'>) => ({
     code: 'NYX_CLUSTER_MEASUREMENT_REFUSED',
     message: t`${name} must be online and in standby, with all its resources stopped`,
-    remedy: t`Put it in standby first: nyxctl standby ${name}`,
+    remedy: t`Put it in standby first: [[nyxctl standby ${name}]]`,
   }),
 } satisfies Record<string, (parameters: never) => Refusal>;
 

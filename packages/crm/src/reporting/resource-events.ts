@@ -107,7 +107,7 @@ export const RESOURCE_EVENTS = {
     ({ resource, role, nodes }) =>
       role === 'promoted'
         ? t`${resource} is promoted on ${listed(nodes)} at the same time; only one node is allowed. Find out what started it, and check its data.`
-        : t`${resource} is active on ${listed(nodes)} at the same time; only one node is allowed. Find out what started it, and check its data.`,
+        : t`${resource} is active on ${listed(nodes)} at the same time; only one node is allowed. Find out what started it, and check its data. To find a unit that is enabled at boot, run: [[nyxctl doctor]]`,
   ),
   'resource-moved': event<Relocation>(
     'failover',

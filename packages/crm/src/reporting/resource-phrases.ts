@@ -28,7 +28,7 @@ export const mayStillBeOn = (role: string, node: string): string =>
 
 const ABSENCE_TEXT = {
   left: (doubt: string) =>
-    t`${doubt}, which left the cluster without stopping the resource, because stopping it was not allowed. The resource starts when that node rejoins, or when a fence device reports that it is powered off. If it is off and no device reports that, run: nyxctl recover`,
+    t`${doubt}, which left the cluster without stopping the resource, because stopping it was not allowed. The resource starts when that node rejoins, or when a fence device reports that it is powered off. If it is off and no device reports that, run: [[nyxctl recover]]`,
   pending: (doubt: string) => t`${doubt}, which still has time to rejoin`,
   'manager-gone': (doubt: string) => t`${doubt}, where the cluster manager is not running`,
 };
@@ -60,7 +60,7 @@ export const RESOURCE_PHRASES = {
     const doubt = mayStillBeOn(role, node);
     const lost = phase ? FENCING_PHASE_TEXT[phase](doubt) : t`${doubt}, which is lost and must be fenced`;
     // The verdict shows the error of the fencing once, for all resources.
-    return hasFailed ? t`${lost}. If ${node} is powered off, run: nyxctl recover` : lost;
+    return hasFailed ? t`${lost}. If ${node} is powered off, run: [[nyxctl recover]]` : lost;
   },
   'on-unobserved-node': ({ node }: With<'node'>) => t`Nyx cannot observe it on ${node}`,
   'on-absent-node': ({ role, node, condition }: With<'role' | 'node'> & { condition: keyof typeof ABSENCE_TEXT }) =>
@@ -95,9 +95,9 @@ export const RESOURCE_PHRASES = {
       ? t`I/O on ${resource} is suspended on ${node} until ${lost} is fenced`
       : t`I/O on ${resource} is suspended on ${node} until the cluster has recorded that ${node} has the up-to-date data`,
   'recover-if-off': ({ lost }: With<'lost'>) =>
-    t`A false confirmation can destroy data. If ${lost} is powered off, run: nyxctl recover`,
+    t`A false confirmation can destroy data. If ${lost} is powered off, run: [[nyxctl recover]]`,
   'check-log': ({ node }: With<'node'>) =>
-    t`Check the log on ${node} for the cause, such as a full disk: journalctl -u nyxd -n 20`,
+    t`Check the log on ${node} for the cause, such as a full disk: [[${node}# journalctl -u nyxd -n 20]]`,
 
   // Why no failover is possible
   'pinned-to-node': ({ resource, node }: With<'resource' | 'node'>) =>
@@ -117,9 +117,9 @@ export const RESOURCE_PHRASES = {
   'claim-not-storable': ({ nodes }: { nodes: Names }) =>
     t`a promotion claim cannot be stored until the disk of ${listed(nodes)} works`,
   'join-not-written': ({ node }: With<'node'>) =>
-    t`${node} could not write to its state disk that its peer has rejoined, so a takeover would need nyxctl recover`,
+    t`${node} could not write to its state disk that its peer has rejoined, so a takeover would need \`nyxctl recover\``,
   'ring-outdated': ({ node }: With<'node'>) =>
-    t`the ring on ${node} expects more votes than the configuration has, and would lose quorum. Update nyx.yaml there and run: nyxctl reload`,
+    t`the ring on ${node} expects more votes than the configuration has, and would lose quorum. Update nyx.yaml there and run: [[${node}# nyxctl reload]]`,
   'devices-broken': ({ node, devices }: With<'node'> & { devices: Names }) =>
     t`${listed(devices)} currently cannot fence ${node}`,
 

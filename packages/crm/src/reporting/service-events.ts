@@ -85,10 +85,10 @@ export function describeOutageCause(cause: OutageCause, count: number): string {
     // These sentences do not say where the resources ran, because some may only depend on a resource of that node.
     case 'node-lost':
       return cause.awaitsFencing
-        ? t`${cause.node} is not responding and has not been fenced yet. If ${cause.node} is powered off, run: nyxctl recover.`
+        ? t`${cause.node} is not responding and has not been fenced yet. If ${cause.node} is powered off, run: [[nyxctl recover]].`
         : t`${cause.node} is not responding.`;
     case 'awaits-witness':
-      return t`${cause.node} is absent, and the witness has not allowed its peer to continue alone. Check the witness, and run on both nodes: nyxctl status.`;
+      return t`${cause.node} is absent, and the witness has not allowed its peer to continue alone. Check the witness, and run on both nodes: [[*# nyxctl status]].`;
     case 'awaits-watchdog':
       return t`${cause.node} is not responding. Nyx takes over when the watchdog of ${cause.node} has expired.`;
     case 'failed':
@@ -191,6 +191,14 @@ export const SERVICE_EVENTS = {
   'outage-ended': event<Ended>('outage', ({ services, downtimeMs, isEstimated }) =>
     joinSentences([t`The outage of ${listed(services)} has ended.`, describeDowntime(downtimeMs, isEstimated)]),
   ),
+  'possible-outage-began': event<{ service: string; startMs: number }>(
+    'outage',
+    ({ service }) => t`${service} answers only its own host, so all clients may be affected`,
+  ),
+  'possible-outage-ended': event<{ service: string }>(
+    'outage',
+    ({ service }) => t`The possible outage of ${service} has ended.`,
+  ),
   // `situation` is the verdict's explanation and next step.
   'service-down': event<{ services: Names; uncertain: Names; cause: Phrase | null; situation: Phrase }>(
     'service-down',
@@ -213,7 +221,7 @@ export const SERVICE_EVENTS = {
   'problem-found': event<{ subjects: Names; texts: readonly Phrase[] }>('problem', ({ texts }) =>
     joinSentences([
       ...texts.slice(0, PROBLEMS_MAX).map(renderPhrase),
-      texts.length > PROBLEMS_MAX ? t`For all ${texts.length} problems, run: nyxctl status` : null,
+      texts.length > PROBLEMS_MAX ? t`For all ${texts.length} problems, run: [[nyxctl status]]` : null,
     ]),
   ),
   // A partition that was merged has passed on only the subjects of its alerts, without their summaries.

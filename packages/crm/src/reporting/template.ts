@@ -1,7 +1,7 @@
 /** The form of a catalog entry, and the phrases that templates of several subjects share. */
 
 import { BY_CONFIGURATION, type JournalKind, type Requester } from '@nyx/contract';
-import { t } from '@nyx/foundation';
+import { quoted, t } from '@nyx/foundation';
 
 /** The kind of an event and its text. `Parameters` must survive a JSON round trip, because they are replicated. */
 export interface Template<Parameters> {
@@ -27,10 +27,10 @@ export type Names = readonly string[];
 
 export const isOrAre = (subjects: readonly unknown[]): string => (subjects.length === 1 ? 'is' : 'are');
 
-/** The user who gave a command, and the reason if there is one: `alice: more memory`. */
+/** The user who gave a command, and the reason if there is one: `alice: “more memory”`. */
 export function describeRequester({ by, reason }: Requester): string {
   const user = by === BY_CONFIGURATION ? t`the configuration` : by;
-  return reason === '' ? user : t`${user}: ${reason}`;
+  return reason === '' ? user : t`${user}: ${quoted(reason)}`;
 }
 
 /** The text parameters of a phrase, by name. */

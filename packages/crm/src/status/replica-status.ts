@@ -3,7 +3,7 @@
 import { type ReplicatedDisk, replicatedDisks } from '@nyx/config';
 import type { ReplicaStatus, Warning } from '@nyx/contract';
 import { type DetailedWarning, nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
-import { listedInFull, t } from '@nyx/foundation';
+import { inSteps, listedInFull, t } from '@nyx/foundation';
 import { isOnline } from '../replicated/machines/node-machine.ts';
 import { stateOf } from '../replicated/state/instance-queries.ts';
 import { claimantOf } from '../replicated/state/overrides.ts';
@@ -85,7 +85,7 @@ export function redundancyAdvice(copies: readonly ReplicaStatus[]): Pick<Problem
   if (target?.paused)
     return {
       causes: [t`The resynchronization is paused at ${target.donePercent} %.`],
-      nextStep: nextStepOf(t`Unless it waits for another volume, run on both nodes: drbdadm resume-sync all`),
+      nextStep: nextStepOf(t`Unless it waits for another volume, run on both nodes: [[*# drbdadm resume-sync all]]`),
     };
   if (copies.some(({ connection }) => connection === 'StandAlone'))
     return {
@@ -124,7 +124,11 @@ function splitBrainWarnings(
     warning(
       'NYX_CLUSTER_DATA_PARTED',
       t`replication of ${resource} has stopped, possibly after a split brain: ${listedInFull(changes)}`,
-      t`Choose the node whose changes you discard (it must not be promoted), and back up its disk before you reconnect. Any reconnection can erase those changes, also after a reboot or a standby. Then, on that node, run: drbdadm disconnect ${name}; drbdadm connect --discard-my-data ${name}. On the other node, run: drbdadm connect ${name}`,
+      inSteps([
+        t`Choose the node whose changes you discard (it must not be promoted), and back up its disk before you reconnect. Any reconnection can erase those changes, also after a reboot or a standby.`,
+        t`If the backup is complete, run on that node: [[?# drbdadm disconnect ${name}; drbdadm connect --discard-my-data ${name}]].`,
+        t`On the other node, run: [[?# drbdadm connect ${name}]]`,
+      ]),
     ),
   ];
 }
@@ -141,7 +145,7 @@ function differenceWarnings({ resource, name }: ReplicatedDisk, copies: readonly
     t`a verification has found ${differingKib} KiB that differ between the replicas of ${resource}`,
     copies.some(({ verifying }) => verifying)
       ? t`DRBD cannot tell which copy is right. Back up the data, and wait until the verification has ended.`
-      : t`DRBD cannot tell which copy is right. Back up the data first: you discard the other copy, and a move interrupts the service. If the promoted node's copy is right, run on the other node: drbdadm invalidate ${name}. If the other copy is right, run on the promoted node: nyxctl move ${resource} && drbdadm invalidate ${name}`,
+      : t`DRBD cannot tell which copy is right. Back up the data first: you discard the other copy, and a move interrupts the service. If the promoted node's copy is right, run on the other node: [[?# drbdadm invalidate ${name}]]. If the other copy is right, run on the promoted node: [[?# nyxctl move ${resource} && drbdadm invalidate ${name}]]`,
   );
   return [{ ...differs, problem: { identity: [differs.code, resource] } }];
 }
@@ -157,8 +161,8 @@ function lostDiskWarnings(
     'NYX_CLUSTER_DATA_DISK_LOST',
     t`${node} has lost the backing disk of ${resource} and has no local copy of the data`,
     copies.some(({ disk, outdated }) => disk === 'UpToDate' && !outdated)
-      ? t`If the disk works again, run on ${node}: drbdadm attach ${name}. If you have replaced it, repeat nyxctl replicate DISK DIRECTORY there with the new disk. If you wrote DRBD's resource file yourself, enter the new disk in it instead, and run: drbdadm create-md ${name} && drbdadm attach ${name}`
-      : t`Do not erase the disk, because no other replica is up to date. Repair it, then run on ${node}: drbdadm attach ${name}`,
+      ? t`If the disk works again, run on ${node}: [[${node}# drbdadm attach ${name}]]. If you have replaced it, repeat \`nyxctl replicate DISK DIRECTORY\` there with the new disk. If you wrote DRBD's resource file yourself, enter the new disk in it instead, and run: [[${node}# drbdadm create-md ${name} && drbdadm attach ${name}]]`
+      : t`Do not erase the disk, because no other replica is up to date. Repair it, then run on ${node}: [[${node}# drbdadm attach ${name}]]`,
   );
   return [{ ...lost, problem: { identity: [lost.code, resource], nodes: [node] } }];
 }

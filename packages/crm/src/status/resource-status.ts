@@ -240,7 +240,7 @@ function reasonOf(input: StatusInput, model: ClusterModel, subject: Subject): st
   }
   if (subject.maintenance) return maintenanceText(subject.maintenance, activity);
   if (subject.stop && waitReason === null && activity?.activeOn.length === 0) {
-    return t`stopped by ${describeRequester(subject.stop)}. To start it, run: nyxctl start ${subject.stop.resource ?? id}`;
+    return t`stopped by ${describeRequester(subject.stop)}. To start it, run: [[nyxctl start ${subject.stop.resource ?? id}]]`;
   }
   if (subject.operation?.kind === 'start' && !subject.isClone) return t`it is starting on ${subject.operation.node}`;
   const forMember = input.configuration && describeWaitForMember(input.state, input.configuration, id);

@@ -25,7 +25,7 @@ export const standbyWarnings = (input: StatusInput): DetailedWarning[] =>
     if (!latest) return [];
     const resource = withoutNumber(latest.resource);
     const message = t`${node} is in standby because an operation with on-fail: standby failed there`;
-    const remedy = t`Fix the cause on ${node}, then run: nyxctl cleanup ${resource} --node ${node}`;
+    const remedy = t`Fix the cause on ${node}, then run: [[nyxctl cleanup ${resource} --node ${node}]]`;
     const nextStep = nextStepOf(remedy, { type: 'cleanup', resource, node });
     return [{ ...warning('NYX_CLUSTER_STANDBY_ON_FAIL', message, remedy), problem: { nextStep, nodes: [node] } }];
   });

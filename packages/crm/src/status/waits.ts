@@ -97,7 +97,7 @@ export function describeNodeWait(input: StatusInput, name: string, record: NodeR
         : null;
     return configuration === null || mayTakeOver(state, configuration)
       ? t`failover is blocked until ${name} is fenced`
-      : t`${name} is not fenced automatically while all resources are unmanaged or in maintenance mode. To fence it, run: nyxctl node fence ${name} --confirm=${name}`;
+      : t`${name} is not fenced automatically while all resources are unmanaged or in maintenance mode. To fence it, run: [[nyxctl node fence ${name} --confirm=${name}]]`;
   }
   if (record.condition === 'manager-gone') {
     const wholeSecondsMs = 1000 * Math.floor(absenceTimeoutMs('manager-gone', input.configuration) / 1000);
@@ -123,13 +123,13 @@ export function describeNodeWaitWithRemedy(
   const awaited = describeNodeWait(input, name, record);
   if (awaitsWatchdogOf(input, name) || lacksWin(input) || hasPeerWon(input)) return awaited;
   if (awaited !== null && record?.condition === 'left' && mayRunOn(input.state, name).length > 0)
-    return t`${awaited}. Outside maintenance mode, the wait ends when a fence device reports that ${name} is powered off. If it is off and no device reports that, run: nyxctl recover`;
+    return t`${awaited}. Outside maintenance mode, the wait ends when a fence device reports that ${name} is powered off. If it is off and no device reports that, run: [[nyxctl recover]]`;
   const isStuck = pendingFencing(input.state).some(
     ({ target, phase, lastError }) => target === name && (phase === 'no-device' || lastError),
   );
   const isAbsent = pendingAbsentNodes(input).some((node) => node.name === name);
   return awaited !== null && isStuck && isAbsent
-    ? t`${awaited}. If ${name} is powered off, run: nyxctl recover`
+    ? t`${awaited}. If ${name} is powered off, run: [[nyxctl recover]]`
     : awaited;
 }
 
@@ -192,13 +192,13 @@ function describeMultipleActive(input: StatusInput, absent: readonly NodeRecord[
 
 /** Describes how an operator can end the wait for absent nodes, and the risk of doing so. */
 export const recoveryRemedy = (input: StatusInput, absent: readonly NodeRecord[]): string =>
-  t`If you have verified that ${namesOf(absent)} ${isOrAre(absent)} powered off, run: nyxctl recover. ${describeRecoveryRisk(input, absent)}`;
+  t`If you have verified that ${namesOf(absent)} ${isOrAre(absent)} powered off, run: [[nyxctl recover]]. ${describeRecoveryRisk(input, absent)}`;
 
 /** The command shows the evidence and the risk, and asks for a confirmation. */
 const recoveryStep = (absent: readonly NodeRecord[]): string =>
   absent.length === 1
-    ? t`To continue without it, which can lose its latest changes, run: nyxctl recover`
-    : t`To continue without them, which can lose their latest changes, run: nyxctl recover`;
+    ? t`To continue without it, which can lose its latest changes, run: [[nyxctl recover]]`
+    : t`To continue without them, which can lose their latest changes, run: [[nyxctl recover]]`;
 
 /** Describes in one sentence what blocks the members. Returns `null` if they are not blocked. */
 export function describeClusterWait(input: StatusInput): string | null {
@@ -233,8 +233,8 @@ export function waitWarnings(input: StatusInput): DetailedWarning[] {
   ];
   if (agreement.kind === 'waiting' && state.committed.bootstrap === null) {
     return awaited(
-      t`Start the missing nodes: systemctl start nyxd. If a node will never join, remove it from the configuration file on the other nodes and restart Nyx there.`,
-      t`On each missing node, run nyxctl join ADDRESS if it has an invitation, and otherwise: systemctl start nyxd`,
+      t`Start the missing nodes: [[?# systemctl start nyxd]]. If a node will never join, remove it from the configuration file on the other nodes and restart Nyx there.`,
+      t`On each missing node, run \`nyxctl join ADDRESS\` if it has an invitation, and otherwise: [[?# systemctl start nyxd]]`,
     );
   }
   const absent = pendingAbsentNodes(input);
@@ -262,7 +262,7 @@ export function waitWarnings(input: StatusInput): DetailedWarning[] {
   if (agreement.kind === 'agreed' && !input.isCurrent) {
     const others = listed(members.filter((name) => name !== self.name));
     return awaited(
-      t`Start or reconnect the missing nodes. A recovery can lose their latest changes. If they are powered off, run systemctl restart nyxd on ${others}, then run on this node: nyxctl recover.`,
+      t`Start or reconnect the missing nodes. A recovery can lose their latest changes. If they are powered off, run \`systemctl restart nyxd\` on ${others}, then run on this node: [[nyxctl recover]].`,
     );
   }
   const start = t`Start or reconnect ${namesOf(absent)}.`;

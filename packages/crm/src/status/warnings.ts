@@ -1,8 +1,8 @@
 /** The problems of the verdict that have a code: those that the nodes report, and those that follow from the state. */
 
 import { deviceDefects, devicesFor, unfencingDevices, unsafeRequirements, withoutNumber } from '@nyx/config';
-import type { NextStep, ResourceStatus, Warning } from '@nyx/contract';
-import { type DetailedWarning, nextStepOf } from '@nyx/contract/problems';
+import type { ResourceStatus, Warning } from '@nyx/contract';
+import { type DetailedWarning, nextStepOf, type StepDraft } from '@nyx/contract/problems';
 import { joinSentences, listed, listedInFull, t, translated } from '@nyx/foundation';
 import { volumesNeedingPacemaker } from '../health/pacemaker-handlers.ts';
 import { pendingAbsentNodes } from '../replicated/apply/nodes/presence.ts';
@@ -68,16 +68,16 @@ function reportedProblems({ state, self, isCurrent, ownProblems }: StatusInput):
     one.node < other.node ? -1 : 1,
   );
   const alike = Map.groupBy(
-    lists.flatMap(({ problems }) => problems),
+    lists.flatMap(({ node, problems }) => problems.map((problem) => ({ ...problem, reportedBy: node }))),
     ({ code, subject, nodes }) => JSON.stringify([code, subject, nodes]),
   );
   return [...alike.values()]
     .flatMap((reports) => reports.slice(0, 1))
-    .map(({ code, message, remedy, subject, nodes, isCritical }) => ({
+    .map(({ code, message, remedy, subject, nodes, isCritical, reportedBy }) => ({
       code,
       message,
       remedy,
-      problem: { identity: [code, subject], nodes, ...(isCritical && { severity: 'critical' }) },
+      problem: { identity: [code, subject], nodes, reportedBy, ...(isCritical && { severity: 'critical' }) },
     }));
 }
 
@@ -147,7 +147,7 @@ function unfencingWarnings({ state, configuration }: StatusInput): Warning[] {
     const error = unfencingError(state, configuration, name);
     if (stuck !== null) {
       const message = t`${name} was fabric-fenced and cannot be unfenced, because it failed to stop ${stuck}`;
-      const remedy = t`Reboot ${name}. Or stop ${stuck} there manually, then run: nyxctl cleanup`;
+      const remedy = t`Reboot ${name}. Or stop ${stuck} there manually, then run: [[nyxctl cleanup]]`;
       return [warning('NYX_CLUSTER_UNFENCING_FAILS', message, remedy)];
     }
     if (error === null) return [];
@@ -157,26 +157,26 @@ function unfencingWarnings({ state, configuration }: StatusInput): Warning[] {
   });
 }
 
-function deviceStep(id: string, { distrustReason, misreportedNodes, failsDespiteChecks }: DeviceRecord): NextStep {
+function deviceStep(id: string, { distrustReason, misreportedNodes, failsDespiteChecks }: DeviceRecord): StepDraft {
   const test = { type: 'test-fencing' } as const;
   const cleanup = { type: 'cleanup' } as const;
   if (misreportedNodes?.length)
     return nextStepOf(
-      t`Check which machine the device really controls (address, plug or port) and correct its settings. Nyx checks it every minute; to check it now, run: nyxctl fence-device test ${id}`,
+      t`Check which machine the device really controls (address, plug or port) and correct its settings. Nyx checks it every minute; to check it now, run: [[nyxctl fence-device test ${id}]]`,
       test,
     );
   if (distrustReason)
     return nextStepOf(
-      t`Check which machine the device really controls (address, plug or port) and correct its settings, then run: nyxctl cleanup`,
+      t`Check which machine the device really controls (address, plug or port) and correct its settings, then run: [[nyxctl cleanup]]`,
       cleanup,
     );
   if (failsDespiteChecks)
     return nextStepOf(
-      t`Status checks of the fence device do not detect this failure. Make sure that the device's login account is allowed to control power, then run: nyxctl cleanup`,
+      t`Status checks of the fence device do not detect this failure. Make sure that the device's login account is allowed to control power, then run: [[nyxctl cleanup]]`,
       cleanup,
     );
   return nextStepOf(
-    t`Repair the fence device: check its network, and its address, user and password in \`nyxctl config show\`. To correct them, use \`nyxctl fence-device set ${id} KEY=VALUE\`, or \`nyxctl secret set NAME\` for a secret. For a diagnosis, and after the repair, run: nyxctl fence-device test ${id}`,
+    t`Repair the fence device: check its network, and its address, user and password in \`nyxctl config show\`. To correct them, use \`nyxctl fence-device set ${id} KEY=VALUE\`, or \`nyxctl secret set NAME\` for a secret. For a diagnosis, and after the repair, run: [[nyxctl fence-device test ${id}]]`,
     test,
   );
 }
@@ -194,7 +194,7 @@ function fencingWarnings(input: StatusInput): DetailedWarning[] {
       warning(
         'NYX_CLUSTER_UNFENCED',
         t`fencing is disabled: a service may run on two nodes at once`,
-        t`Add a fence device for each node, for example: ${fenceAddExample(name)}`,
+        t`Add a fence device for each node, for example: [[${fenceAddExample(name)}]]`,
       ),
     );
   }
@@ -204,7 +204,7 @@ function fencingWarnings(input: StatusInput): DetailedWarning[] {
     if (defect) {
       const remedy = joinSentences([
         translated(defect.remedy),
-        t`Until then, Nyx does not use the device. To change it, run: nyxctl config edit`,
+        t`Until then, Nyx does not use the device. To change it, run: [[nyxctl config edit]]`,
       ]);
       const problem = { identity: [device.id], nodes: device.targets };
       warnings.push({ ...warning('NYX_CONFIG_UNSAFE_FENCE_DEVICE', defect.problem, remedy), problem });
@@ -219,7 +219,14 @@ function fencingWarnings(input: StatusInput): DetailedWarning[] {
     const nextStep = deviceStep(device.id, record);
     warnings.push({
       ...warning('NYX_CLUSTER_FENCING_FAILS', `${summary}: ${renderPhrase(error)}`, nextStep.text),
-      problem: { summary, error: renderPhrase(error), nextStep, nodes: device.targets },
+      // The wording of an agent's error changes between checks, which must not end an acknowledgment.
+      problem: {
+        identity: [device.id, record.distrustReason !== null],
+        summary,
+        error: renderPhrase(error),
+        nextStep,
+        nodes: device.targets,
+      },
     });
   }
   return [...warnings, ...failedFencingWarnings(input)];
@@ -246,7 +253,7 @@ const failedFencingWarnings = (input: StatusInput): DetailedWarning[] =>
       summary: t`Failover is blocked: ${target} could not be fenced.`,
       ...(hasDevice ? { error } : { causes: [error] }),
       nextStep: nextStepOf(
-        t`Make sure that ${target} is powered off, which interrupts its services. A takeover while it runs can destroy data. If failover stays blocked, run: nyxctl recover`,
+        t`Make sure that ${target} is powered off, which interrupts its services. A takeover while it runs can destroy data. If failover stays blocked, run: [[nyxctl recover]]`,
         { type: 'recover', node: target },
       ),
       details: [remedy],
@@ -267,8 +274,8 @@ function missingDeviceWarnings({ state, configuration }: StatusInput): DetailedW
   const remedyFor = (name: string): string => {
     const command = fenceAddExample(name);
     return configuration.nodes.length === 2
-      ? t`Add a witness (nyxctl witness add URL) or a fence device, for example: ${command}`
-      : t`Add a fence device, for example: ${command}`;
+      ? t`Add a witness (\`nyxctl witness add URL\`) or a fence device, for example: [[${command}]]`
+      : t`Add a fence device, for example: [[${command}]]`;
   };
   return state.nodes
     .filter(({ name }) => !pendingFencing(state).some(({ target }) => target === name))
@@ -292,7 +299,7 @@ function sparedNodeWarnings({ state, configuration, plan, epochMs, clusterMs }: 
       const stuck = failedStopsOn(state, node);
       const resource = withoutNumber(stuck[0] ?? '');
       const message = t`${node} could not stop ${listed(stuck)}, and is not fenced because no other node could take over`;
-      const remedy = t`The recovery can interrupt the service. Fix the error that the resource agent reports, or stop the resource manually. Then run: nyxctl cleanup ${resource} --node ${node}`;
+      const remedy = t`The recovery can interrupt the service. Fix the error that the resource agent reports, or stop the resource manually. Then run: [[nyxctl cleanup ${resource} --node ${node}]]`;
       const nextStep = nextStepOf(remedy, { type: 'cleanup', resource, node });
       return { ...warning('NYX_CLUSTER_STOP_BLOCKED', message, remedy), problem: { nextStep } };
     });
@@ -305,7 +312,7 @@ function sparedNodeWarnings({ state, configuration, plan, epochMs, clusterMs }: 
 function withoutFencing(input: StatusInput, target: string, remedy: string): string {
   const absent = pendingAbsentNodes(input).filter((node) => node.name === target);
   return absent.length === 0
-    ? joinSentences([remedy, t`Or power off ${target} manually, then confirm that with: nyxctl recover`])
+    ? joinSentences([remedy, t`Or power off ${target} manually, then confirm that with: [[nyxctl recover]]`])
     : joinSentences([remedy, recoveryRemedy(input, absent)]);
 }
 
@@ -326,7 +333,7 @@ const divergenceWarnings = ({ state }: StatusInput): Warning[] =>
     warning(
       'NYX_CLUSTER_DIVERGED',
       t`${entry.node} changed the configuration while separated from the other nodes (${renderPhrase(entry.versions)}); its configuration is saved on ${entry.node}`,
-      t`Compare the saved and the current configuration. To use the saved one, run on ${entry.node}: nyxctl config apply ${entry.file}. To keep the current one, run: nyxctl config show --output FILE && nyxctl config apply FILE`,
+      t`Compare the saved and the current configuration. To use the saved one, run on ${entry.node}: [[${entry.node}# nyxctl config apply ${entry.file}]]. To keep the current one, run: [[nyxctl config show --output FILE && nyxctl config apply FILE]]`,
     ),
   );
 
@@ -335,7 +342,7 @@ const requirementWarnings = ({ configuration }: StatusInput): Warning[] =>
     warning(
       'NYX_CONFIG_UNSAFE_REQUIRES',
       problem,
-      t`Nyx ignores the value and waits for fencing. To remove it, run: nyxctl config edit`,
+      t`Nyx ignores the value and waits for fencing. To remove it, run: [[nyxctl config edit]]`,
     ),
   );
 
@@ -348,7 +355,7 @@ const launchWarnings = ({ state, configuration }: StatusInput): Warning[] =>
 const banWarnings = ({ state }: StatusInput): DetailedWarning[] =>
   bansIn(state.agentAttributes).map(({ node, resource }) => {
     const message = t`${resource} was banned from ${node} with crm_resource --ban, by an operator or by its resource agent`;
-    const remedy = t`If the agent set the ban, first fix the error that it logged on ${node}. Then run: nyxctl cleanup ${resource} --node ${node}`;
+    const remedy = t`If the agent set the ban, first fix the error that it logged on ${node}. Then run: [[nyxctl cleanup ${resource} --node ${node}]]`;
     const nextStep = nextStepOf(remedy, { type: 'cleanup', resource, node });
     return { ...warning('NYX_CLUSTER_RESOURCE_BANNED', message, remedy), problem: { nextStep, nodes: [node] } };
   });
@@ -360,7 +367,7 @@ const activityWarnings = ({ state }: StatusInput, resources: readonly ResourceSt
     if (!findBlocked(state, id)) return [base];
     // All members of a group must remain on the same node.
     const resource = group ?? id;
-    const remedy = t`Choose the node that keeps ${resource}, and stop it manually on the other nodes, which interrupts its clients there. Check its data, then run: nyxctl cleanup ${resource}`;
+    const remedy = t`Choose the node that keeps ${resource}, and stop it manually on the other nodes, which interrupts its clients there. Check its data, then run: [[nyxctl cleanup ${resource}]]`;
     return [{ ...base, remedy, problem: { nextStep: nextStepOf(remedy, { type: 'cleanup', resource }) } }];
   });
 

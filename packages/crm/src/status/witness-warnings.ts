@@ -44,7 +44,7 @@ function aloneWarnings({ self, isRecovered }: StatusInput, { nodes, reason, reco
   // A restarted manager does not know whether its casting vote came from a recovery.
   const keep = isRecovered
     ? t`Keep ${peer} off until this warning disappears, because it could win with outdated data.`
-    : t`If you have used nyxctl recover, keep ${peer} off until this warning disappears, because it could win with outdated data.`;
+    : t`If you have used \`nyxctl recover\`, keep ${peer} off until this warning disappears, because it could win with outdated data.`;
   const message = problem ? `${reason}: ${problem}` : reason;
   return [warning('NYX_CLUSTER_WITNESS_NOT_RECORDED', message, joinSentences([repair, keep]))];
 }

@@ -45,7 +45,7 @@ export function whatIfQuestion(
     const losesQuorum = configuration && named.every(Boolean) && !wouldHaveQuorum(configuration, { voters });
     if (!isDown) return losesQuorum ? { ...plain, assumptions: [...assumptions, 'quorum lost'] } : plain;
     throw new NyxError('NYX_SCHEDULER_ASSUMPTION', t`the cluster has no witness`, {
-      remedy: t`To add one, see: nyxctl witness add --help`,
+      remedy: t`To add one, see: [[nyxctl witness add --help]]`,
     });
   }
   const view = { state, configuration };

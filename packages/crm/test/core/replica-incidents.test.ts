@@ -11,7 +11,10 @@ import { reportingOf } from '../../src/replicated/reporting/journal.ts';
 import { document, settledState } from './two-nodes.ts';
 
 const problem = (summary: string, draft: Pick<ProblemDraft, 'kind'> & Partial<ProblemDraft>) =>
-  completeProblem({ identity: [], summary, state: 'no-redundancy', nextStep: nextStepOf('Act.'), ...draft }, new Set());
+  completeProblem(
+    { identity: [], summary, state: 'no-redundancy', nextStep: nextStepOf('Act.'), ...draft },
+    { names: new Set(), nodes: [], seenBy: '' },
+  );
 
 const PROBLEMS = {
   outdated: problem('outdated', { kind: 'data', nodes: ['alpha'] }),

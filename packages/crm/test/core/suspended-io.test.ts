@@ -30,7 +30,9 @@ test.each<[string, ProblemDraft[]]>([
   ['fencing that has a cause of its own', [{ ...fencing, causes: ['No device works.'] }]],
   ['fencing that needs no explanation', [{ ...fencing, isSelfExplanatory: true }]],
 ])('is named once, and not among the details, beside %s', (_, problems) => {
-  const completed = withOutages(facts, problems).map((draft) => completeProblem(draft, new Set(['data', 'site'])));
+  const completed = withOutages(facts, problems).map((draft) =>
+    completeProblem(draft, { names: new Set(['data', 'site']), nodes: [], seenBy: '' }),
+  );
   const shown = toEnglish(completed.map(({ summary, cause }) => `${summary} ${cause}`).join(' '));
   expect(shown.match(/I\/O on data is suspended on alpha until beta is fenced\./g)).toHaveLength(1);
 });

@@ -1,7 +1,7 @@
 /** Operator commands that the ring process handles: reloading the local files, checking a restart and rotating the key. */
 
 import { localDifferences } from '@nyx/config';
-import { isNyxError, type Log, NyxError, t } from '@nyx/foundation';
+import { isNyxError, type Log, marked, NyxError, t } from '@nyx/foundation';
 import { checkTiming, type OperatorActions, type RunningRing } from '@nyx/membership';
 import { effectiveTiming } from '../local-configuration.ts';
 import { KeyRotation } from './key-rotation.ts';
@@ -100,7 +100,7 @@ export class Operator {
     return [
       `All nodes now use a new cluster key, stored in ${this.#files.settings.keyFile}. The old key was deleted.`,
       'The CA certificate is derived from the cluster key and has changed too. ' +
-        'Give the new one to Prometheus and remote clients: nyxctl certificate show',
+        marked`Give the new one to Prometheus and remote clients: [[nyxctl certificate show]]`,
     ];
   }
 }
@@ -127,13 +127,13 @@ function checkFilesForRestart(running: LocalFiles, next: LocalFiles): void {
   if (ring) {
     throw restartRefusal(
       'its configuration file has other nodes, links or quorum settings than the running ring',
-      'Undo the change in the file. If the file has the current configuration, first run: nyxctl reload',
+      marked`Undo the change in the file. If the file has the current configuration, first run: [[nyxctl reload]]`,
     );
   }
   if (!sharesKey(running, next)) {
     throw restartRefusal(
       `${next.settings.keyFile} does not contain the cluster key that is in use`,
-      'Copy the key file from another node. To replace the key on all nodes, run: nyxctl key rotate',
+      marked`Copy the key file from another node. To replace the key on all nodes, run: [[nyxctl key rotate]]`,
     );
   }
 }

@@ -7,7 +7,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { changedNodeIds, type LocalSettings, localDifferences } from '@nyx/config';
-import { NyxError } from '@nyx/foundation';
+import { marked, NyxError } from '@nyx/foundation';
 import type { LinkedNode, RingQuorumOptions, RunningRing } from '@nyx/membership';
 
 /** The contents of a node's configuration file and key file. */
@@ -82,7 +82,7 @@ function refuseSeparation(before: LocalFiles, after: LocalFiles, members: readon
   if (members.length > 1 && !sharesKey(before, after)) {
     const message = `${after.settings.keyFile} does not contain the cluster key that is in use.`;
     throw new NyxError('NYX_HOST_RELOAD_UNSAFE', message, {
-      remedy: 'Copy the key file from another node. To replace the key on all nodes, run: nyxctl key rotate',
+      remedy: marked`Copy the key file from another node. To replace the key on all nodes, run: [[nyxctl key rotate]]`,
     });
   }
 }

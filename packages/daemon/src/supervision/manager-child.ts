@@ -41,6 +41,8 @@ export const MANAGER_SUPERVISION_NAME = 'nyx-manager';
 
 /** The manager's exit status at the end of a shutdown. After `unclean`, managed resources may still run on this node. */
 export const MANAGER_EXIT_STATUS = { left: 64, unclean: 65 } as const;
+/** The manager's exit status if it cannot read its stored state. It is restarted like after any other failure. */
+export const STATE_UNREADABLE_STATUS = 66;
 export type ManagerExit = keyof typeof MANAGER_EXIT_STATUS;
 
 /** A manager in uninterruptible sleep does not exit when it is killed. */
@@ -66,9 +68,16 @@ const managerStateOf = (value: unknown): RingStatus['manager']['state'] => {
   return value === 'starting' || value === 'resting' ? 'restarting' : 'up';
 };
 
+const spawnProgram = (commandLine: readonly string[]): ChildProcess =>
+  spawn(process.execPath, [YOUNG_HEAP, OLD_HEAP, MANAGER_PROGRAM, ...commandLine], {
+    stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
+    env: { ...process.env, ...MANAGER_ENVIRONMENT },
+  });
+
 /** Starts the manager with this process's arguments and restarts it whenever it fails. */
 export function superviseManager(commandLine: readonly string[], log: Log): ManagerChild {
   let child: ChildProcess | null = null;
+  let isStateUnreadable = false;
   /**
    * Resolves when the manager closes the IPC channel, which signals that its SIGTERM handler is installed. An earlier
    * SIGTERM would kill it.
@@ -87,6 +96,7 @@ export function superviseManager(commandLine: readonly string[], log: Log): Mana
 
   const ended = (reason: string, status: number | null) => {
     child = null;
+    isStateUnreadable = status === STATE_UNREADABLE_STATUS;
     if (status === MANAGER_EXIT_STATUS.left) {
       log.log('info', 'the manager has shut down gracefully');
       exit.resolve('left');
@@ -97,25 +107,20 @@ export function superviseManager(commandLine: readonly string[], log: Log): Mana
   };
 
   const spawnManager = () => {
-    const process_ = spawn(process.execPath, [YOUNG_HEAP, OLD_HEAP, MANAGER_PROGRAM, ...commandLine], {
-      stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
-      env: { ...process.env, ...MANAGER_ENVIRONMENT },
-    });
+    const process_ = spawnProgram(commandLine);
     child = process_;
     heedsSignal = new Promise((resolve) => process_.once('disconnect', resolve));
     process_.once('spawn', () => driver.send({ type: 'spawned' }));
     process_.once('error', (error) => {
       if (process_.pid === undefined) ended(`failed to start: ${error.message}`, null);
     });
-    process_.once('exit', (code, signal) => {
-      ended(signal === null ? `exit status ${code}` : `signal ${signal}`, code);
-    });
+    process_.once('exit', (code, signal) => ended(signal === null ? `exit status ${code}` : `signal ${signal}`, code));
   };
 
   return {
     get view() {
-      const { context } = driver.snapshot;
-      return { state: managerStateOf(driver.snapshot.value), restarts: context.restarts, reason: context.reason };
+      const { restarts, reason } = driver.snapshot.context;
+      return { state: managerStateOf(driver.snapshot.value), restarts, reason, isStateUnreadable };
     },
     unresponsive(reason) {
       log.log('error', 'killing the manager because it is not responding', { reason });

@@ -39,21 +39,22 @@ export function usualFix(answer: DeviceAnswer, configuration: ClusterConfigurati
   if (agent === 'fence_virsh' && failure !== '')
     return t`If the guest names on the hypervisor differ from the node names, map them with the fence device's \`plugs\` setting.`;
   if (!IPMI_AGENTS.test(agent)) return null;
-  const suites = t`Try nyxctl fence-device set ${device} cipher=17 (SHA-256), and cipher=3 (the older SHA-1) only if the BMC refuses 17. Both encrypt the session.`;
+  const suites = t`Try \`nyxctl fence-device set ${device} cipher=17\` (SHA-256), and cipher=3 (the older SHA-1) only if the BMC refuses 17. Both encrypt the session.`;
+  const cipher = configuration?.fencing.devices.find(({ id }) => id === device)?.parameters.cipher;
+  // Without the parameter, ipmitool asks the BMC for its suites, so they are not why it refuses the login.
   if (failure !== '' && answer.durationMs < REFUSAL_MAX_MS)
     return joinSentences([
-      t`Check ip, username, password and lanplus=1. The BMC must also accept the cipher suite.`,
-      suites,
+      t`Check ip, username, password and lanplus=1.`,
+      cipher === undefined ? null : t`If they are right, check that the BMC accepts cipher suite ${String(cipher)}.`,
     ]);
-  const hasCipher = configuration?.fencing.devices.some(
-    ({ id, parameters }) => id === device && 'cipher' in parameters,
-  );
   return joinSentences([
     failure === ''
       ? null
       : t`Check that the node can reach the BMC on UDP port 623, and that IPMI over LAN is enabled.`,
-    ...(hasCipher
-      ? [t`If the BMC needs more than 2 s for a request, run nyxctl fence-device set ${device} ipmitool_timeout=10.`]
+    ...(cipher !== undefined
+      ? [
+          t`If the BMC needs more than 2 s for a request, run \`nyxctl fence-device set ${device} ipmitool_timeout=10\`.`,
+        ]
       : [
           t`Without the parameter cipher, ipmitool waits 14 s in each call for a BMC that does not list its cipher suites.`,
           suites,

@@ -117,8 +117,8 @@ const notFenced: FindingKind = {
         message: t`no fence device is configured for ${listed(names)}: ${consequence}`,
         remedy:
           nodes.length === 2 && !configuration.witness
-            ? t`Add a fence device for each node, such as its BMC, or a witness. See: nyxctl fence-device add --help, nyxctl witness add --help`
-            : t`Add a fence device for each node, such as its BMC. See: nyxctl fence-device add --help`,
+            ? t`Add a fence device for each node, such as its BMC, or a witness. See \`nyxctl fence-device add --help\` and \`nyxctl witness add --help\`.`
+            : t`Add a fence device for each node, such as its BMC. See: [[nyxctl fence-device add --help]]`,
       },
     ];
   },
@@ -158,7 +158,7 @@ const drbdCanLoseWrites: FindingKind = {
         return {
           nodes: [node],
           message,
-          remedy: t`Once Nyx manages the volume and can fence each node, set fencing to resource-and-stonith and fence-peer to "/run/nyx/programs/drbd-fence-peer ${name}" on every node, and run drbdadm adjust ${name}.`,
+          remedy: t`Once Nyx manages the volume and can fence each node, set fencing to resource-and-stonith and fence-peer to "/run/nyx/programs/drbd-fence-peer ${name}" on every node, and run \`drbdadm adjust ${name}\`.`,
         };
       }),
     ),
@@ -296,7 +296,7 @@ const serviceUnprobed: FindingKind = {
       {
         nodes: [],
         message: t`no client probe checks the floating address of ${listed(services.map(({ id }) => id))}, so the status does not show whether clients get a response`,
-        remedy: t`Add a probe with an HTTP URL or tcp://ADDRESS:PORT, for example: nyxctl resource set ${first.id} clients=http://${first.host}/`,
+        remedy: t`Add a probe with an HTTP URL or tcp://ADDRESS:PORT, for example: [[nyxctl resource set ${first.id} clients=http://${first.host}/]]`,
       },
     ];
   },
@@ -311,7 +311,7 @@ const failoverUntested: FindingKind = {
           {
             nodes: [],
             message: t`failover has never been tested`,
-            remedy: t`Test failover from a node that is not running the service: nyxctl failover test`,
+            remedy: t`Test failover from a node that is not running the service: [[nyxctl failover test]]`,
           },
         ],
 };
@@ -329,7 +329,7 @@ const fencingUnmeasured: FindingKind = {
       return {
         nodes: [],
         message: t`failover to ${name} can take 25 s or more, because the power-off time of ${listed(devices)} has not been measured`,
-        remedy: t`A failover test that powers off ${name} measures its first device. To measure any device instead, put ${name} in standby, and run on the other node: nyxctl fence-device measure ${name}`,
+        remedy: t`A failover test that powers off ${name} measures its first device. To measure any device instead, put ${name} in standby, and run on the other node: [[nyxctl fence-device measure ${name}]]`,
       };
     });
   },
@@ -343,7 +343,7 @@ const failoverTestFailed: FindingKind = {
           {
             nodes: [lastFailoverTest.node],
             message: t`the last failover test failed on ${lastFailoverTest.at.slice(0, 10)}: ${lastFailoverTest.failure}`,
-            remedy: t`Fix the cause, run nyxctl cleanup, and repeat the test: nyxctl failover test`,
+            remedy: t`Fix the cause, run \`nyxctl cleanup\`, and repeat the test: [[nyxctl failover test]]`,
           },
         ]
       : [],

@@ -82,7 +82,7 @@ const portUnusable: FindingKind = {
         const problem = localProblemOf(host, link);
         if (problem === undefined || !hasInterfaceUp(host, link)) return [];
         const message = t`${host.node} cannot use link ${link}: ${problem}`;
-        const remedy = t`If another process holds the port, stop it. It is named in the log: journalctl -u nyxd`;
+        const remedy = t`If another process holds the port, stop it. It is named in the log: [[journalctl -u nyxd]]`;
         return [{ nodes: [host.node], message, remedy }];
       }),
     ),
@@ -224,7 +224,7 @@ const apiUnreachable: FindingKind = {
       return {
         nodes: sources,
         message: t`${listed(sources)} cannot reach the API of ${target} at TCP port ${port}: ${what}`,
-        remedy: isSilent ? openPort() : t`For the reason, run on ${target}: nyxctl status`,
+        remedy: isSilent ? openPort() : t`For the reason, run on ${target}: [[nyxctl status]]`,
         commands: isSilent ? acceptAt(hostOf(examined, target), `tcp dport ${port}`) : [],
       };
     });

@@ -34,7 +34,7 @@ export function outageCost(configuration: ClusterConfiguration, events: readonly
     return {
       outcome: 'unknown',
       message: t`a network outage of more than ${outage} can stop the services, and may reset the active host: the event log does not show how long it takes to stop ${listed(unmeasured)}`,
-      remedy: t`Move or restart each service once, and then run: nyxctl doctor`,
+      remedy: t`Move or restart each service once, and then run: [[nyxctl doctor]]`,
     };
   }
   const message =

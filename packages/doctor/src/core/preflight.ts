@@ -1,7 +1,9 @@
 /** Decides which findings keep a host from becoming a node. */
+
 import { type ClusterConfiguration, floatingAddresses, parseAddress, placedPrimitives } from '@nyx/config';
 import type { HostFinding } from '@nyx/contract';
 import type { NyxErrorCode } from '@nyx/foundation';
+import { marked } from '@nyx/foundation';
 import type { ExaminedHost } from './finding-kind.ts';
 import { judge } from './findings.ts';
 
@@ -77,7 +79,7 @@ export function preflightFindings(
         severity: 'fault',
         nodes: [node],
         message: `${protocol.toUpperCase()} port ${port}, which Nyx needs, is in use on ${node}`,
-        remedy: `Find the program that uses it: ss --${protocol} -lnp sport = :${port}. If it is not needed, stop it.`,
+        remedy: marked`Find the program that uses it: [[ss --${protocol} -lnp sport = :${port}]]. If it is not needed, stop it.`,
         commands: [],
       }),
     ),

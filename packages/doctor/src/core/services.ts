@@ -57,7 +57,7 @@ const onlyObserving: FindingKind = {
           {
             nodes: [],
             message: t`Nyx only observes the resources of Pacemaker`,
-            remedy: t`To hand the resources over to Nyx, run: nyxctl adopt`,
+            remedy: t`To hand the resources over to Nyx, run: [[nyxctl adopt]]`,
           },
         ]
       : [],
@@ -88,8 +88,8 @@ const configurationFileEmpty: FindingKind = {
             nodes: [node],
             message: t`${emptyFile} is empty on ${node}: Nyx cannot start or restart there`,
             remedy: ring
-              ? t`Run on ${node}: nyxctl config show --output ${emptyFile}`
-              : t`Copy the file from another node or from a backup. Then run on ${node}: systemctl start nyxd`,
+              ? t`Run on ${node}: [[nyxctl config show --output ${emptyFile}]]`
+              : t`Copy the file from another node or from a backup. Then run on ${node}: [[systemctl start nyxd]]`,
           },
     ),
 };
@@ -101,7 +101,7 @@ const orderingCycle: FindingKind = {
       facts.cyclicUnits.map((unit) => ({
         nodes: [node],
         message: t`${unit} is ordered both before and after nyxd.service on ${node}: systemd may skip the start of Nyx at boot, or its stop at shutdown`,
-        remedy: t`Remove the setting that orders ${unit} after nyxd.service, and run systemctl daemon-reload.`,
+        remedy: t`Remove the setting that orders ${unit} after nyxd.service, and run \`systemctl daemon-reload\`.`,
       })),
     ),
 };
@@ -138,7 +138,7 @@ const nodeAbsent: FindingKind = {
       .map(({ node }) => ({
         nodes: [node],
         message: t`${node} is offline and was not checked: it cannot take over any resources`,
-        remedy: t`Start Nyx on that node and check its log: journalctl -u ${NYX_UNIT}`,
+        remedy: t`Start Nyx on that node and check its log: [[journalctl -u ${NYX_UNIT}]]`,
         commands: [{ node, command: `systemctl start ${NYX_UNIT}` }],
       })),
 };
@@ -155,7 +155,7 @@ const nodeMute: FindingKind = {
       .map(({ node }) => ({
         nodes: [node],
         message: t`${node} is a cluster member but did not respond: its manager is hung or down, the host is overloaded, or it runs an older Nyx`,
-        remedy: t`Check the log on that node: journalctl -u ${NYX_UNIT}`,
+        remedy: t`Check the log on that node: [[journalctl -u ${NYX_UNIT}]]`,
         commands: [{ node, command: `systemctl restart ${NYX_UNIT}` }],
       })),
 };

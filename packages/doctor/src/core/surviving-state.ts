@@ -40,7 +40,7 @@ function survivingStates(configuration: ClusterConfiguration): readonly Occurren
     const isSet = meta.multipleActive === 'stop-unexpected';
     if (isSet && later.length === 0) return [];
     const order = t`With stop-unexpected, later resources still restart. If ${listed(later)} can start without ${id}, order ${id} last. Otherwise put its file in /run.`;
-    const setting = t`Let Nyx remove only the leftover: nyxctl resource set ${id} multiple-active=stop-unexpected`;
+    const setting = t`Let Nyx remove only the leftover: [[nyxctl resource set ${id} multiple-active=stop-unexpected]]`;
     return {
       nodes: [],
       message: t`${file} survives a power cut, so ${id} looks active on a host that returns, which disturbs ${listed(isSet ? later : [id, ...later])}`,

@@ -58,7 +58,7 @@ const witnessDisarmed: FindingKind = {
   severity: 'warning',
   look({ configuration }) {
     const message = t`the witness is disarmed: services do not fail over from the node with the casting vote`;
-    const remedy = t`When the planned work is done, run: nyxctl witness arm`;
+    const remedy = t`When the planned work is done, run: [[nyxctl witness arm]]`;
     return configuration?.witness?.isDisarmed ? [{ nodes: [], message, remedy }] : [];
   },
 };

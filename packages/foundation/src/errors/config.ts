@@ -139,12 +139,12 @@ export const CONFIG_ERRORS = {
   NYX_CONFIG_UNSAFE_FENCE_DEVICE: {
     meaning:
       'A fence device is configured so that it could report success while its target still runs, or could fence the wrong node. A running cluster does not use such a device.',
-    remedy: 'Correct or replace the device as the message says. In a running cluster: nyxctl config edit',
+    remedy: 'Correct or replace the device as the message says. In a running cluster: [[nyxctl config edit]]',
   },
   NYX_CONFIG_UNSAFE_REQUIRES: {
     meaning:
       'A writable local file system or a promotable resource has requires: quorum or nothing, so it could be active on two nodes and corrupt its data. A running cluster ignores the value and waits for fencing.',
-    remedy: 'Remove requires, or write requires: fencing on the resource. In a running cluster: nyxctl config edit',
+    remedy: 'Remove requires, or write requires: fencing on the resource. In a running cluster: [[nyxctl config edit]]',
   },
   NYX_CONFIG_SELF_FENCING: {
     meaning:
@@ -251,11 +251,12 @@ export const CONFIG_ERRORS = {
   },
   NYX_CONFIG_KEY_FILE_MISSING: {
     meaning: 'The configuration names a key file that does not exist.',
-    remedy: 'Copy the key file from another node. If this is a new cluster, first run on one node: nyxctl key generate',
+    remedy:
+      'Copy the key file from another node. If this is a new cluster, first run on one node: [[nyxctl key generate]]',
   },
   NYX_CONFIG_KEY_FILE_EXPOSED: {
     meaning: 'The cluster key is readable by users other than root.',
-    remedy: 'Restrict access with chmod 0600, and replace the key if other users may have read it.',
+    remedy: 'Restrict access with `chmod 0600`, and replace the key if other users may have read it.',
   },
   NYX_CONFIG_KEY_FILE_WRITABLE: {
     meaning: 'Users other than root can change the cluster key.',
@@ -263,15 +264,16 @@ export const CONFIG_ERRORS = {
   },
   NYX_CONFIG_KEY_FILE_SHORT: {
     meaning: 'The cluster key is too short to be secure.',
-    remedy: 'Copy the key file from another node. If this is a new cluster, first run on one node: nyxctl key generate',
+    remedy:
+      'Copy the key file from another node. If this is a new cluster, first run on one node: [[nyxctl key generate]]',
   },
   NYX_CONFIG_SECRET_MISSING: {
     meaning: 'The configuration names a secret that this host does not have.',
-    remedy: 'Store it on all nodes: nyxctl secret set NAME',
+    remedy: 'Store it on all nodes: [[nyxctl secret set NAME]]',
   },
   NYX_CONFIG_SECRET_EXPOSED: {
     meaning: 'A secret named in the configuration is readable by users other than root.',
-    remedy: 'Restrict access with chmod 0600, and change the secret if other users may have read it.',
+    remedy: 'Restrict access with `chmod 0600`, and change the secret if other users may have read it.',
   },
   NYX_CONFIG_SECRET_WRITABLE: {
     meaning: 'Users other than root can change a secret named in the configuration.',

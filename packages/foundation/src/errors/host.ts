@@ -4,11 +4,11 @@ import type { ErrorDescription } from './error-description.ts';
 export const HOST_ERRORS = {
   NYX_HOST_CONFIGURATION_UNUSABLE: {
     meaning: 'The configuration file of this host is unreadable or invalid.',
-    remedy: 'Correct each error that the message lists, then check the file with: nyxctl config check FILE',
+    remedy: 'Correct each error that the message lists, then check the file with: [[nyxctl config check FILE]]',
   },
   NYX_HOST_SECRET_MISSING: {
     meaning: 'A secret that the configuration names is not on this host.',
-    remedy: 'Store it on all nodes: nyxctl secret set NAME',
+    remedy: 'Store it on all nodes: [[nyxctl secret set NAME]]',
   },
   NYX_HOST_SECRET_EXPOSED: {
     meaning: 'A secret file on this host is readable by users other than root. Nyx keeps using it.',
@@ -30,19 +30,19 @@ export const HOST_ERRORS = {
   NYX_HOST_SECRET_OUTDATED: {
     meaning:
       'An online node lacks the current value of a secret, or two changes of it conflict. Agents get the value that their node has.',
-    remedy: 'Start the node on which the secret was set, or set it again: nyxctl secret set NAME',
+    remedy: 'Start the node on which the secret was set, or set it again: [[nyxctl secret set NAME]]',
   },
   NYX_HOST_RESTART_NEEDED: {
     meaning:
       'The configuration file has changes that require a restart. Only keys, nodes, links and quorum can be reloaded.',
     remedy:
-      'Undo the changes that require a restart, or restart the daemon on one node at a time: systemctl restart nyxd',
+      'Undo the changes that require a restart, or restart the daemon on one node at a time: [[?# systemctl restart nyxd]]',
   },
   NYX_HOST_RESTART_UNSAFE: {
     meaning:
       'The restart of nyxd was not announced, because the node could not rejoin the cluster afterward and would be fenced.',
     remedy:
-      'Fix the problem that the message names. To take the node out of the cluster instead, run: nyxctl daemon stop',
+      'Fix the problem that the message names. To take the node out of the cluster instead, run: [[nyxctl daemon stop]]',
   },
   NYX_HOST_RELOAD_UNSAFE: {
     meaning: "The node's files were not reloaded, because the change would separate the node from its peers.",

@@ -22,7 +22,7 @@ describe('the error catalog', () => {
 describe('NyxError', () => {
   test("uses the catalog's remedy unless a more specific one is given", () => {
     const plain = new NyxError('NYX_RING_UNREACHABLE', 'no answer on /run/nyx/ring.sock');
-    expect(plain.remedy).toBe(ERROR_CATALOGUE.NYX_RING_UNREACHABLE.remedy);
+    expect(plain.remedy).toBe('Start the service with: systemctl start nyxd');
     const exact = new NyxError('NYX_RING_UNREACHABLE', 'no answer', { remedy: 'Start it.' });
     expect(exact.remedy).toBe('Start it.');
   });

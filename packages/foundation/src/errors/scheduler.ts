@@ -14,7 +14,7 @@ export const SCHEDULER_ERRORS = {
     meaning:
       'The CIB has a bundle, a remote node, a guest node, a ticket or a setting that the scheduler does not support.',
     remedy:
-      'Remove it from a copy of the CIB, or use crm_simulate. To list all unsupported settings, run: nyxctl import',
+      'Remove it from a copy of the CIB, or use crm_simulate. To list all unsupported settings, run: [[nyxctl import]]',
   },
   NYX_SCHEDULER_ASSUMPTION: {
     meaning: 'A what-if assumption could not be parsed, or names an unknown constraint or option.',

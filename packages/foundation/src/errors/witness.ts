@@ -12,7 +12,7 @@ export const WITNESS_ERRORS = {
   },
   NYX_WITNESS_DENIED: {
     meaning: 'The credentials for the witness are missing, wrong or lack a permission.',
-    remedy: "Correct the witness's secret: nyxctl secret set NAME",
+    remedy: "Correct the witness's secret: [[nyxctl secret set NAME]]",
   },
   NYX_WITNESS_FULL: {
     meaning: 'The witness refused a write because its disk or quota is full.',
@@ -28,10 +28,10 @@ export const WITNESS_ERRORS = {
   },
   NYX_WITNESS_NOT_ADDED: {
     meaning: 'A node could not test the new witness or store its credentials. The configuration is unchanged.',
-    remedy: 'Check with nyxctl status that both nodes are online, and run the command again.',
+    remedy: 'Check with `nyxctl status` that both nodes are online, and run the command again.',
   },
   NYX_WITNESS_SERVER_FAILED: {
     meaning: 'The witness server could not start, or could not change its tokens.',
-    remedy: 'Check the state directory, its owner and the port. See: nyx-witness --help',
+    remedy: 'Check the state directory, its owner and the port. See: [[nyx-witness --help]]',
   },
 } as const satisfies Readonly<Record<string, ErrorDescription>>;

@@ -1,4 +1,5 @@
 /** The languages in which Nyx can render its messages. */
+import { withCommandMarks } from './commands.ts';
 import japanese from './ja.json' with { type: 'json' };
 import { ENGLISH_READER, type MessageLanguage, type Reader, withReader } from './message.ts';
 
@@ -8,7 +9,9 @@ let translations: ReadonlyMap<string, string> | undefined;
 
 /** A sentence is still the same message after `capitalized` or `withoutPeriod`. */
 function japaneseOf(key: string): string | undefined {
-  translations ??= new Map(Object.entries(japanese));
+  translations ??= new Map(
+    Object.entries(japanese).map(([key, text]) => [withCommandMarks(key), withCommandMarks(text)]),
+  );
   return (
     translations.get(key) ||
     translations.get(key.charAt(0).toLowerCase() + key.slice(1)) ||

@@ -9,6 +9,8 @@
  * This module imports no translations, so programs that print only English do not load them.
  */
 
+import { withCommandMarks, withoutCommandMarks } from './commands.ts';
+
 export type MessageLanguage = 'en' | 'ja';
 
 export interface Reader {
@@ -28,17 +30,39 @@ export const ENGLISH_READER: Reader = { language: 'en', render: () => null };
 
 let reader: Reader | null = null;
 let keepsData = false;
+let marksCommands = false;
 
 /**
  * From now on, this thread keeps a message as data unless a reader is selected. Every output must then pass through
  * {@link translated} or {@link toEnglish}. Returns a function that returns to plain English.
  */
 export function keepMessagesAsData(): () => void {
+  const unmark = keepCommandMarks();
   keepsData = true;
   return () => {
     keepsData = false;
+    unmark();
   };
 }
+
+/**
+ * From now on, the messages of this thread keep the marks of their commands. Every output must then pass through
+ * `withoutCommandMarks` or {@link toEnglish}. Returns a function that undoes the call.
+ */
+export function keepCommandMarks(): () => void {
+  const before = marksCommands;
+  marksCommands = true;
+  return () => {
+    marksCommands = before;
+  };
+}
+
+export const keepsCommandMarks = (): boolean => marksCommands;
+
+const withMarks = (parts: readonly string[]): readonly string[] =>
+  parts.some((part) => /\[\[|`/.test(part)) ? withCommandMarks(parts.join('\0')).split('\0') : parts;
+
+const asWanted = (text: string): string => (marksCommands ? text : withoutCommandMarks(text));
 
 /** Returns the key of a message from the literal parts of its template: `{0} is running on {1}`. */
 export const messageKey = (parts: readonly string[]): string =>
@@ -57,14 +81,19 @@ const render = (parts: readonly string[], values: readonly string[]): string =>
  * Tag whole sentences, because word order differs between languages. A translation may reorder the values, and omit
  * those that only English grammar needs.
  */
-export function t(parts: readonly string[], ...values: readonly (string | number | null)[]): string {
-  if (reader !== null || !keepsData) return render(parts, values.map(String).map(translated));
-  const marked = values.map((value) => `${VALUE}${value}${END}`);
-  return `${MESSAGE}${interleave(parts, marked)}${END}`;
+export function t(template: readonly string[], ...values: readonly (string | number | null)[]): string {
+  const parts = withMarks(template);
+  if (reader !== null || !keepsData) return asWanted(render(parts, values.map(String).map(translated)));
+  const delimited = values.map((value) => `${VALUE}${value}${END}`);
+  return `${MESSAGE}${interleave(parts, delimited)}${END}`;
 }
 
-/** Renders the messages in `text` in English, which needs no catalog. Also works on JSON. */
-export const toEnglish = (text: string): string => text.replace(MARKS, '');
+/** Marks the commands in a text that is not translated, as {@link t} does. */
+export const marked = (template: readonly string[], ...values: readonly unknown[]): string =>
+  asWanted(interleave(withMarks(template), values.map(String)));
+
+/** Renders the messages in `text` as plain English, which needs no catalog. Also works on JSON. */
+export const toEnglish = (text: string): string => withoutCommandMarks(text.replace(MARKS, ''));
 
 /** A message or a value whose end has not been reached. Only a message has values. */
 interface OpenText {
@@ -100,8 +129,8 @@ function renderMarked(text: string): string | null {
 
 /** Renders the messages that `text` contains as data, as {@link t} would create them now. Other text is unchanged. */
 export function translated(text: string): string {
-  if (!MARK.test(text) || (reader === null && keepsData)) return text;
-  return (reader !== null && reader.language !== 'en' ? renderMarked(text) : null) ?? toEnglish(text);
+  if (!MARK.test(text) || (reader === null && keepsData)) return asWanted(text);
+  return asWanted((reader !== null && reader.language !== 'en' ? renderMarked(text) : null) ?? text.replace(MARKS, ''));
 }
 
 /**
@@ -114,9 +143,20 @@ export function translatedResponse<Value>(value: Value): Value {
   if (Array.isArray(value)) return value.map(translatedResponse) as Value;
   const fields = Object.entries(value).map(([name, each]) => {
     const isForPrograms = reader !== null && (name === 'parameters' || name === 'data');
-    return [name, isForPrograms ? inEnglish(() => translatedResponse(each)) : translatedResponse(each)];
+    return [name, isForPrograms ? forPrograms(each) : translatedResponse(each)];
   });
   return Object.fromEntries(fields);
+}
+
+/** Returns a copy of a JSON value in plain English. */
+export function forPrograms<Value>(value: Value): Value {
+  const before = marksCommands;
+  marksCommands = false;
+  try {
+    return inEnglish(() => translatedResponse(value));
+  } finally {
+    marksCommands = before;
+  }
 }
 
 /** Returns the first `length` characters of a text and `ellipsis`, and ends the messages that the cut has left open. */

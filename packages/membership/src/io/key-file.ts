@@ -7,7 +7,7 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { constants, type Stats } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
-import { NyxError, restrictAccess } from '@nyx/foundation';
+import { marked, NyxError, restrictAccess } from '@nyx/foundation';
 import { exposureOf, replaceFile } from '@nyx/foundation/files';
 import { SHARED_KEY_BYTES } from './node-keyring.ts';
 
@@ -62,7 +62,7 @@ async function openKeyFile(path: string): Promise<FileHandle> {
     if (code === 'ENOENT') {
       throw new NyxError('NYX_RING_KEY_MISSING', `The cluster key ${path} does not exist.`, {
         data: { path },
-        remedy: `Copy the key file from another node. If this is a new cluster, first run on one node: nyxctl key generate ${path}`,
+        remedy: marked`Copy the key file from another node. If this is a new cluster, first run on one node: [[nyxctl key generate ${path}]]`,
       });
     }
     throw new NyxError('NYX_RING_KEY_UNREADABLE', `Cannot read the cluster key ${path} (${code}).`, {
@@ -82,8 +82,8 @@ function checkStatus(path: string, stats: Stats): void {
   throw new NyxError('NYX_RING_KEY_WRITABLE', message, {
     data: { path, mode, owner: stats.uid },
     remedy:
-      `Run \`${restrictAccess(path)}\`, and compare the file with that of another node. ` +
-      'Once nyxd runs, replace the key: nyxctl key rotate',
+      marked`Run \`${restrictAccess(path)}\`, and compare the file with that of another node. ` +
+      marked`Once nyxd runs, replace the key: [[nyxctl key rotate]]`,
   });
 }
 
@@ -92,7 +92,7 @@ function parseKeyFile(path: string, text: string): readonly Uint8Array[] {
   const malformed = (message: string): NyxError =>
     new NyxError('NYX_RING_KEY_MALFORMED', message, {
       data: { path },
-      remedy: `Copy the key file from another node. If this is a new cluster, first run on one node: nyxctl key generate ${path} --force`,
+      remedy: marked`Copy the key file from another node. If this is a new cluster, first run on one node: [[nyxctl key generate ${path} --force]]`,
     });
   if (text.length > FILE_BYTES_MAX)
     throw malformed(`The cluster key ${path} has ${text.length} bytes, but a key file has at most ${FILE_BYTES_MAX}.`);

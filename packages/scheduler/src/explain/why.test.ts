@@ -108,7 +108,7 @@ describe('why', () => {
     expect(answer.sentence).toBe('nyx-service runs on nyx-primary, and cannot fail over to any other node');
     expect(reasons(answer)).toEqual([
       'res_nginx cannot run on nyx-secondary: a required program or configuration file is ' +
-        'missing or invalid (probe: exit code 5, "nginx binary not found")',
+        'missing or invalid (probe: exit code 5, “nginx binary not found”)',
     ]);
     expect(answer.suggestion).toMatchObject({ command: 'cleanup res_nginx' });
   });

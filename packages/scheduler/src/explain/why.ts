@@ -80,7 +80,7 @@ function requireResource(lookup: PlanIndex, resource: string): readonly Resource
   if (lookup.node(resource)) {
     throw new NyxError('NYX_CLUSTER_UNKNOWN_RESOURCE', t`${resource} is a node, not a resource`, {
       data: { what: 'resource', name: resource },
-      remedy: t`To see the state of the node, run: nyxctl status`,
+      remedy: t`To see the state of the node, run: [[nyxctl status]]`,
     });
   }
   const known = new Set([

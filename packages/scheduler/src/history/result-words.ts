@@ -1,5 +1,5 @@
 /** Describes the unexpected result of an operation to the operator. */
-import { inEnglish, t, toEnglish, translated } from '@nyx/foundation';
+import { inEnglish, quoted, t, toEnglish, translated } from '@nyx/foundation';
 import type { OperationRecord } from '../model/history.ts';
 import { OCF } from './result-meaning.ts';
 
@@ -13,7 +13,7 @@ const STATUS_WORDS: Readonly<Record<string, () => string>> = {
 
 /**
  * Describes the unexpected result of an operation, including the agent's exit reason:
- * `exit code 1, the port is in use`.
+ * `exit code 1, “the port is in use”`.
  */
 export function resultWords({
   status,
@@ -24,7 +24,8 @@ export function resultWords({
   const how = (): string => STATUS_WORDS[status]?.() ?? exitCodeWords(exitCode, expectedExitCode);
   // If the agent gave no reason, the exit reason already starts with the meaning of the exit code. Do not repeat it.
   if (exitReason && toEnglish(exitReason).startsWith(inEnglish(how))) return translated(exitReason);
-  return exitReason ? t`${how()}, ${exitReason}` : how();
+  // Only an agent that has exited by itself has given the reason.
+  return exitReason ? t`${how()}, ${status === 'done' ? quoted(exitReason) : exitReason}` : how();
 }
 
 /** Describes an exit code. A monitor also fails if it finds a healthy resource in the wrong role. */

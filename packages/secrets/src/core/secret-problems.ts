@@ -17,14 +17,14 @@ export function secretProblems(
       ? 'nyxctl certificate install --cert FILE --key FILE'
       : `nyxctl secret set ${name}`;
   // A new version ends an acknowledgment.
-  const problem = (nodes: readonly string[], message: string, remedy = t`Set the value again: ${command}`) => [
+  const problem = (nodes: readonly string[], message: string, remedy = t`Set the value again: [[${command}]]`) => [
     { code: 'NYX_HOST_SECRET_OUTDATED', message, remedy, nodes, subject: `${name} ${version}` },
   ];
   if (own.isContested) {
     const message = isRemoved
       ? t`the secret ${name} was changed on nodes that could not reach each other, and its removal has won`
       : t`the secret ${name} was changed on nodes that could not reach each other, and one of the changes was discarded`;
-    return problem([], message, t`Remove it again, or set the correct value: ${command}`);
+    return problem([], message, t`Remove it again, or set the correct value: [[${command}]]`);
   }
   // A file that was written by hand after a removal is an ordinary local file.
   if (isRemoved)
@@ -36,8 +36,8 @@ export function secretProblems(
     [node],
     t`the current value of the secret ${name} is missing on ${node}, so agents there get an older value or none`,
     hasVersion(online, own)
-      ? t`If this lasts, look in the log of ${node} for the reason: journalctl -u nyxd`
-      : t`No online node has the value. Start a node that has it, or set it again: ${command}`,
+      ? t`If this lasts, look in the log of ${node} for the reason: [[${node}# journalctl -u nyxd]]`
+      : t`No online node has the value. Start a node that has it, or set it again: [[${command}]]`,
   );
 }
 
@@ -56,7 +56,7 @@ export function exposureProblems(
       'NYX_HOST_SECRET_EXPOSED',
       readable,
       t`users other than root can read secrets on ${node}: ${listed(readable)}`,
-      t`Run \`chmod 0600 ${filesOf(readable)}\` on ${node}. If other users may have read a secret, change it at its source, and then with: nyxctl secret set NAME`,
+      t`Run \`chmod 0600 ${filesOf(readable)}\` on ${node}. If other users may have read a secret, change it at its source, and then with: [[nyxctl secret set NAME]]`,
     ),
     ...problem(
       'NYX_HOST_SECRET_WRITABLE',

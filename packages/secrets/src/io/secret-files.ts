@@ -26,7 +26,7 @@ export function secretsIn(directory: string): (name: string) => Promise<string> 
     const facts = await stat(path).catch((cause: unknown) => {
       throw new NyxError('NYX_HOST_SECRET_MISSING', t`The secret "${name}" was not found at ${path}`, {
         data: { path },
-        remedy: t`Set the value: ${writeSecret(name)}`,
+        remedy: t`Set the value: [[${writeSecret(name)}]]`,
         cause,
       });
     });

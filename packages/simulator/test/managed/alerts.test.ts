@@ -117,7 +117,7 @@ describe('alerts', () => {
     cluster.runFor(ROW_MS);
     expect(cluster.alerts).toEqual([
       expect.stringMatching(
-        /^service is down. Cause: web failed on node-1.* web failed to start on node-2: exit code 1, it failed.*nyxctl cleanup web$/,
+        /^service is down. Cause: web failed on node-1.* web failed to start on node-2: exit code 1, “it failed.*nyxctl cleanup web$/,
       ),
     ]);
     works = true;

@@ -1,5 +1,5 @@
 /** Tests how client probes change the verdict, the alerts and the history. */
-import { clusterHistory } from '@nyx/crm/core';
+import { clusterHistory, reportingOf } from '@nyx/crm/core';
 import { describeDuration, ResponseTracker } from '@nyx/foundation';
 import { describe, expect, it } from 'vitest';
 import { SimulatedClients } from '../../src/managed/world/clients.ts';
@@ -70,8 +70,44 @@ describe('a service that runs but does not answer', () => {
     expect([...states].filter((state) => state !== 'unknown')).toEqual(['down']);
   });
 
-  it('is only degraded if another node gets responses', () => {
+  it('is a possible outage while only its own host gets responses, and nothing moves', () => {
     const { scene, clients, status, outages } = probed();
+    const operations = scene.log.length;
+    clients.blind.add(scene.host('node-2'));
+    scene.runFor(100_000);
+    expect(status().verdict.problems).toMatchObject([
+      {
+        summary: 'service answers only its own host node-1, so all clients may be affected.',
+        nextStep: { text: expect.stringMatching(/firewall of node-1, and the route from node-2/) },
+      },
+    ]);
+    expect(scene.alerts).toEqual([expect.stringContaining('all clients may be affected')]);
+    expect(outages()).toMatchObject([{ ongoing: true, outage: { services: ['service'], certain: false } }]);
+    clients.blind.clear();
+    scene.runFor(60_000);
+    expect(outages()).toMatchObject([{ ongoing: false, outage: { certain: false } }]);
+    expect(Math.round((outages()[0]?.outage?.downtimeMs ?? 0) / 10_000)).toBe(10);
+    expect(scene.log.slice(operations)).toEqual([]);
+  });
+
+  it('is no possible outage if its host is only the first to get a response', () => {
+    const { scene, clients, outages } = probed();
+    clients.hung.add(scene.host('node-1'));
+    clients.blind.add(scene.host('node-2'));
+    scene.runFor(20_000);
+    clients.hung.clear();
+    scene.runFor(2000);
+    clients.blind.clear();
+    scene.runFor(60_000);
+    expect(outages()).toMatchObject([{ outage: { certain: true } }]);
+    expect(JSON.stringify(reportingOf(scene.core('node-2').state).journal)).not.toContain('possible-outage');
+  });
+
+  it('is only degraded if another node gets responses', () => {
+    const { scene, clients, status, outages } = probed({
+      nodeCount: 3,
+      document: document('', 3, { hasClientProbe: true }),
+    });
     clients.blind.add(scene.host('node-2'));
     scene.runFor(100_000);
     expect(status().verdict).toMatchObject({ state: 'degraded', problems: [{ nodes: ['node-2'] }] });

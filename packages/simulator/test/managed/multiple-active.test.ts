@@ -2,7 +2,7 @@
  * Tests multiple-active handling: when an exclusive resource is found on several nodes, an alert is sent and the
  * configured policy applies.
  */
-import { reportingOf } from '@nyx/crm/core';
+import { clusterHistory, reportingOf } from '@nyx/crm/core';
 import { expect, it } from 'vitest';
 import { document } from './documents.ts';
 import { Scene, type SceneOptions } from './scene.ts';
@@ -27,6 +27,25 @@ it.each(['stop-start', 'block'])('sends an alert with multiple-active %s', (poli
     5000,
     'the alert',
   );
+});
+
+it('is the cause of its outage when a host starts the resource at boot, and the alert leads to the unit', () => {
+  const cluster = Scene.started({
+    isUnjudged: true,
+    agent: ({ kind }) => (kind === 'start' ? { durationMs: 2000 } : null),
+  });
+  cluster.lose('node-2');
+  cluster.boot('node-2');
+  cluster.host('node-2').agents?.startByHand('web');
+  cluster.runUntil(
+    () => hasAlert(cluster, /at the same time.*enabled at boot, run: nyxctl doctor/),
+    60_000,
+    'the alert',
+  );
+  cluster.runFor(60_000);
+  expect(clusterHistory(cluster.core('node-1'), []).incidents({ only: 'outages' })).toMatchObject([
+    { cause: { message: expect.stringMatching(/^web is active on node-1 and node-2/) } },
+  ]);
 });
 
 it('sends an alert when a monitor for the stopped role finds the extra instances', () => {

@@ -47,6 +47,25 @@ function threeNodes(): Scene {
   return Scene.started({ nodeCount: 3, deviceWorks: () => false });
 }
 
+it.each([
+  [
+    'another key',
+    { cause: 'unauthenticated', hasOtherKey: true },
+    /node-2 has the old key.*revoked.*cluster\.key from node-1/,
+  ],
+  ['other settings', {}, /same in the configuration files/],
+] as const)('a waiting node that hears a peer with %s advises that repair, and no recovery', (_, rejection, advice) => {
+  const cluster = backAlone();
+  const core = cluster.core('node-2');
+  const refusedPeers = [{ peer: 'node-1', reason: 'a reason', ...rejection }];
+  const time = { nowMs: cluster.nowMs, epochMs: 1_700_000_000_000 + cluster.nowMs };
+  core.step({ type: 'links', links: [], refusedPeers, conflictingPeers: [], detectionSkewMs: 250, ...time });
+  const [first] = core.status().verdict.problems;
+  expect(first).toMatchObject({ nextStep: { text: expect.stringMatching(advice), action: null } });
+  expect(first?.nextStep?.text).not.toContain('nyxctl recover');
+  expect(first?.details).toContain('nyxctl recover');
+});
+
 describe('a lost node that cannot be fenced', () => {
   it('is failed over once an operator confirms that it is off, and the status explains how', () => {
     const cluster = deadWithItsDevice();

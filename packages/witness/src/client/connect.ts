@@ -29,6 +29,10 @@ async function contextFor({ fingerprint, caFile }: StoreLocation): Promise<Secur
 
 const digitsOf = (fingerprint: string): string => fingerprint.toLowerCase().replaceAll(/^sha256:|:/g, '');
 
+/** The fingerprint in the error may be that of an impostor, so the advice never includes it. */
+const reinstallationRemedy = (): string =>
+  t`Check the fingerprint on the witness. If the witness was reinstalled, create a new token there, and then run on a node: [[nyxctl witness add URL --store-fingerprint FINGERPRINT]]`;
+
 function verify(socket: TLSSocket, { fingerprint }: StoreLocation): void {
   const found = digitsOf(socket.getPeerCertificate().fingerprint256 ?? 'none');
   if (fingerprint === null ? socket.authorized : found === digitsOf(fingerprint)) return;
@@ -36,7 +40,10 @@ function verify(socket: TLSSocket, { fingerprint }: StoreLocation): void {
     fingerprint === null
       ? t`the certificate of the witness is not trusted (${String(socket.authorizationError)})`
       : t`the certificate of the witness has the unexpected fingerprint ${found}`;
-  throw new NyxError('NYX_WITNESS_UNTRUSTED', message, { data: { fingerprint: found } });
+  throw new NyxError('NYX_WITNESS_UNTRUSTED', message, {
+    data: { fingerprint: found },
+    ...(fingerprint !== null && { remedy: reinstallationRemedy() }),
+  });
 }
 
 /** Rejects with `NYX_WITNESS_UNTRUSTED` or the socket's error, at the latest after the location's timeout. */

@@ -15,7 +15,7 @@ const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> => Object(v
 function errorOf({ status, body }: StoreResponse): NyxError {
   if (body.includes('database space exceeded'))
     return new NyxError('NYX_WITNESS_FULL', t`the etcd database of the witness is full`, {
-      remedy: t`Compact and defragment it, then run: etcdctl alarm disarm`,
+      remedy: t`Compact and defragment it, then run: [[etcdctl alarm disarm]]`,
     });
   const denial = /authentication (failed|is not enabled)|user name is empty|permission denied/.exec(body)?.[0];
   return denial ? statusError(401, denial) : statusError(status);

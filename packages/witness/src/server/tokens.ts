@@ -4,7 +4,7 @@ import { hash, randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { readdir, unlink } from 'node:fs/promises';
 import { join } from 'node:path';
-import { NyxError } from '@nyx/foundation';
+import { marked, NyxError } from '@nyx/foundation';
 import { syncDirectory } from '@nyx/foundation/files';
 import { createDurableDirectory, createFileOnce, onErrno } from './state-directory.ts';
 
@@ -25,7 +25,10 @@ export class ClusterTokens {
     const token = `${name}.${randomBytes(32).toString('hex')}`;
     await createDurableDirectory(this.#directory);
     if (await createFileOnce(join(this.#directory, name), hash('sha256', token))) return token;
-    throw refusal(`the cluster ${name} already has a token`, `To replace it, first run: nyx-witness remove ${name}`);
+    throw refusal(
+      `the cluster ${name} already has a token`,
+      marked`To replace it, first run: [[nyx-witness remove ${name}]]`,
+    );
   }
 
   async list(): Promise<readonly string[]> {
@@ -38,7 +41,7 @@ export class ClusterTokens {
     const name = this.clusterOf(nameOrToken) ?? nameOrToken;
     if (!(await this.list()).includes(name)) {
       const problem = name.includes('.') ? 'no cluster has this token' : `the cluster ${name} has no token`;
-      throw refusal(problem, 'See: nyx-witness list');
+      throw refusal(problem, marked`See: [[nyx-witness list]]`);
     }
     await unlink(join(this.#directory, name));
     await syncDirectory(this.#directory);

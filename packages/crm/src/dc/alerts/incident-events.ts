@@ -38,7 +38,7 @@ const beginningTime = (incidents: readonly ServiceIncident[]): Entry['data'] => 
 function describeProblem(problem: HealthProblem): string {
   const step =
     kindOfProblem(problem) === 'quorum'
-      ? t`To see what to do, run on each node: nyxctl status`
+      ? t`To see what to do, run on each node: [[*# nyxctl status]]`
       : problem.nextStep?.text;
   return joinSentences([problem.summary, problem.cause, step ?? null]);
 }

@@ -115,7 +115,7 @@ export class IncidentReconciler {
     if (this.#isInTransit) return;
     const takeoverGaps = this.#checkTakeover(view, model, plan, effects);
     const assessments = assessResources(view, model);
-    const { findings: probeFindings, waitsMs } = this.#probes.review(assessments, clusterMs);
+    const { findings: probeFindings, waitsMs } = this.#probes.review(assessments, alerting.probeFindings, clusterMs);
     const inputs = {
       ...(takeoverGaps !== undefined && differs(takeoverGaps, state.takeoverGaps) && { takeoverGaps }),
       ...(differs(probeFindings, alerting.probeFindings) && { probeFindings }),

@@ -64,8 +64,8 @@ export class WaitingAlert {
         ? t`${here} is waiting for ${away}, because the witness has not allowed it to continue alone.`
         : wait,
       absent.length === 1
-        ? t`If ${away} is powered off, run: nyxctl recover.`
-        : t`If ${away} are powered off, run: nyxctl recover.`,
+        ? t`If ${away} is powered off, run: [[nyxctl recover]].`
+        : t`If ${away} are powered off, run: [[nyxctl recover]].`,
     ]);
     effects.alerts = configuration.alerts
       .filter(({ events }) => events.includes('service-down') && !configuration.observing)

@@ -108,7 +108,7 @@ export class OwnProblems {
     if (this.#bySource.get(SETTINGS_SOURCE)?.length) return [];
     const { name, file } = this.#self;
     const message = t`${file.path} on ${name} differs from the current configuration`;
-    const remedy = t`To keep the current configuration, run on ${name}: nyxctl config show --output ${file.path}. To see what the file would change, run: nyxctl config plan ${file.path}`;
+    const remedy = t`To keep the current configuration, run on ${name}: [[${name}# nyxctl config show --output ${file.path}]]. To see what the file would change, run: [[${name}# nyxctl config plan ${file.path}]]`;
     return [{ ...warning('NYX_CLUSTER_FILE_DIFFERS', message, remedy), nodes: [name] }];
   }
 }

@@ -46,9 +46,10 @@ export type ServiceIncident = Static<typeof ServiceIncident>;
 
 /**
  * How client probes contradict the state of a service's resources. `unanswered`: they run, but no node gets a response.
- * `partly-answered`: only some nodes get none. `served`: not all of them run, but every node gets responses.
+ * `answered-locally`: only the service's own host gets responses, which proves nothing about clients. `partly-answered`: another
+ * node gets responses too, but not all do. `served`: not all of them run, but every node gets responses.
  */
-const ProbeFinding = OneOf('unanswered', 'partly-answered', 'served');
+const ProbeFinding = OneOf('unanswered', 'answered-locally', 'partly-answered', 'served');
 export type ProbeFinding = Static<typeof ProbeFinding>;
 
 /** `sinceMs` is the cluster time at which the DC first saw the finding. */

@@ -30,6 +30,7 @@ export const isFault = ({ kind, code, data }: StoredEntry): boolean =>
   kind === 'failure' ||
   kind === 'node-unfit' ||
   kind === 'launch-failed' ||
+  kind === 'multiple-active' ||
   code === 'network-failed' ||
   data.quorate === false ||
   (kind === 'node-lost' && data.managerOnly !== true && data.awaited !== true);

@@ -3,7 +3,7 @@
 import type { ClusterConfiguration } from '@nyx/config';
 import type { StoredEntry } from '../../reporting/catalog.ts';
 import type { PartitionRole } from '../agreement/primary-component.ts';
-import type { ServiceIncident } from '../messages/alert-messages.ts';
+import type { ConfirmedFinding, ServiceIncident } from '../messages/alert-messages.ts';
 import type { MessageOf, Summary } from '../messages/messages.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import {
@@ -15,6 +15,7 @@ import {
   PENDING_ALERTS_MAX,
   type PendingAlert,
 } from '../state/incidents.ts';
+import { isAnsweredLocally } from '../state/probe-results.ts';
 import type { Writer } from '../state/writer.ts';
 import { alertsCausedBy } from './alert-selection.ts';
 import { guarded } from './guard.ts';
@@ -42,8 +43,22 @@ export function applyIncidentUpdate(context: ReportingContext, update: MessageOf
     ...reportingOf(state).incidents.filter(({ subject }) => !gone.has(subject)),
     ...changed,
   ];
-  if (update.probeFindings) reportingOf(state).probeFindings = update.probeFindings;
+  if (update.probeFindings) applyProbeFindings(context, update.probeFindings);
   for (const { event, ...about } of update.entries) appendEntry(state, writer, { ...about, ...event });
+}
+
+/** Logs the beginning and the end of each period in which a service answers only its own host. */
+function applyProbeFindings({ state, writer }: ReportingContext, findings: readonly ConfirmedFinding[]): void {
+  const before = reportingOf(state).probeFindings;
+  reportingOf(state).probeFindings = findings;
+  const onlyIn = (one: readonly ConfirmedFinding[], other: readonly ConfirmedFinding[]) =>
+    one.filter(({ service, finding }) => finding === 'answered-locally' && !isAnsweredLocally(other, service));
+  for (const { service } of onlyIn(before, findings))
+    appendEntry(state, writer, { code: 'possible-outage-ended', parameters: { service }, resource: service });
+  for (const { service, sinceMs } of onlyIn(findings, before)) {
+    const startMs = writer.epochMs - (state.clusterMs - sinceMs);
+    appendEntry(state, writer, { code: 'possible-outage-began', parameters: { service, startMs }, resource: service });
+  }
 }
 
 export function applyAlertsDelivered({ state }: ReportingContext, { deliveries }: MessageOf<'alerts-delivered'>): void {

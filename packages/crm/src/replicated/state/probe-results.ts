@@ -1,5 +1,6 @@
 /** Combines the results that the online nodes have reported for a service's client probe. */
 
+import type { ConfirmedFinding } from '../messages/alert-messages.ts';
 import { type ClusterState, isNodeOnline } from './cluster-state.ts';
 
 /** `answered` if any node gets responses, `silent` if no node that probes does, and `null` if no node has a result. */
@@ -12,6 +13,9 @@ export function probeResultOf(state: ClusterState, service: string): 'answered' 
 /** Whether an online node has had no response for longer than the service needs after a start. */
 export const isLongSilent = (state: ClusterState, service: string): boolean =>
   state.probes.some(({ node, longSilent }) => longSilent.includes(service) && isNodeOnline(state, node));
+
+export const isAnsweredLocally = (findings: readonly ConfirmedFinding[], service: string): boolean =>
+  findings.some((each) => each.service === service && each.finding === 'answered-locally');
 
 /** A running service that has not answered for this long is down. It needs a moment to answer after its start. */
 export const LONG_SILENCE_MS = 5000;

@@ -5,6 +5,7 @@ import type { FencingStatus, NodeStatus } from '@nyx/contract';
 import { draftOf, nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
 import { type NyxErrorCode, t } from '@nyx/foundation';
 import { remedyOfUnusableLink } from '../../member/ring-problems.ts';
+import type { Rejection } from '../rejected-peers.ts';
 import type { HealthFacts } from './health-facts.ts';
 import { describeRequest } from './resource-problems.ts';
 
@@ -59,10 +60,23 @@ export function clusterProblems(facts: HealthFacts): readonly ProblemDraft[] {
     ...warned
       .filter((problem) => !isRepeated(problem) && !facts.links.some((link) => isCauseOf(link, problem)))
       .map(withoutRepeatedError),
-    ...nodes.flatMap((node) => nodeProblems(facts, node)),
+    ...nodes.flatMap((node) =>
+      nodeProblems(facts, node).map((problem) => ({ ...problem, ...adviceIfHeard(facts, node, problem) })),
+    ),
     ...linkProblems(facts, warned),
   ];
 }
+
+const ABSENT: readonly NodeStatus['state'][] = ['lost', 'fencing', 'fenced', 'left', 'never-seen'];
+
+const rejectionsIn = ({ status, rejectionOf }: HealthFacts): readonly Rejection[] =>
+  status.nodes.flatMap(({ name, state }) => (ABSENT.includes(state) && rejectionOf(name)) || []);
+
+const rejectionAdvice = ({ cause, remedy }: Rejection) => ({
+  causes: [cause],
+  isSelfExplanatory: false,
+  nextStep: nextStepOf(remedy),
+});
 
 const warningProblems = ({ warnings }: HealthFacts): readonly ProblemDraft[] =>
   warnings.map((each) => ({ ...draftOf(each), ...WARNING_PROBLEMS[each.code], ...each.problem }));
@@ -81,7 +95,8 @@ function membershipProblems(facts: HealthFacts, warned: readonly ProblemDraft[])
   const own = { kind: 'manager', identity: [manager.state], state: 'unknown', nodes: [seenBy], services } as const;
   if (manager.state === 'refused') {
     const refusal = warned.find(({ code }) => code === facts.refusalCode);
-    const nextStep = refusal?.nextStep ?? nextStepOf(t`Check the log on ${seenBy}: journalctl -u nyxd -n 20`);
+    const nextStep =
+      refusal?.nextStep ?? nextStepOf(t`Check the log on ${seenBy}: [[${seenBy}# journalctl -u nyxd -n 20]]`);
     const summary = t`${seenBy} cannot join the cluster.`;
     return [
       {
@@ -99,6 +114,7 @@ function membershipProblems(facts: HealthFacts, warned: readonly ProblemDraft[])
     // A node that cannot use any link must not conclude that the others are down.
     const isCutOff = nodes.some(({ links }) => links.length > 0 && links.every(({ localProblem }) => localProblem));
     const canRecover = wait && configuration.version > 0 && !facts.hasPeerWon && !mayPromoteStaleData(facts);
+    const [rejection] = rejectionsIn(facts);
     return [
       {
         kind: 'quorum',
@@ -116,6 +132,11 @@ function membershipProblems(facts: HealthFacts, warned: readonly ProblemDraft[])
         nextStep: isCutOff
           ? nextStepOf(remedyOfUnusableLink(seenBy))
           : nextStepOf(remedy, canRecover ? { type: 'recover' } : null),
+        ...(rejection && {
+          ...rejectionAdvice(rejection),
+          // The datagrams can be forged, which must not hide the way to a recovery.
+          details: [t`If ${rejection.peer} is in fact powered off, the datagrams are forged.`, remedy],
+        }),
         nodes: nodes.filter(({ state }) => !['online', 'standby', 'joining'].includes(state)).map(({ name }) => name),
         services,
       },
@@ -173,11 +194,23 @@ function managerProblem(facts: HealthFacts, name: string): Pick<ProblemDraft, 's
   };
 }
 
+/** An absent node that can be heard is running, so its step is not to start it. */
+function adviceIfHeard(facts: HealthFacts, { name, state, links }: NodeStatus, { nextStep }: ProblemDraft) {
+  if (nextStep === null || !ABSENT.includes(state)) return {};
+  const rejection = facts.rejectionOf(name);
+  if (rejection) return rejectionAdvice(rejection);
+  if (!links.some((link) => link.state === 'up')) return {};
+  const text = t`nyxd runs on ${name}, but has not joined. To see why, run there: [[${name}# nyxctl status]]`;
+  return { nextStep: nextStepOf(text) };
+}
+
 function nodeProblems(facts: HealthFacts, node: NodeStatus): readonly ProblemDraft[] {
   const { status, absenceOf, conditionOf } = facts;
   const { name, state, pending } = node;
   const about = { kind: 'node', identity: [state, absenceOf(name)], nodes: [name], causes: [pending] } as const;
-  const start = nextStepOf(t`Make sure that ${name} is powered on and connected, and run there: systemctl start nyxd`);
+  const start = nextStepOf(
+    t`Make sure that ${name} is powered on and connected, and run there: [[${name}# systemctl start nyxd]]`,
+  );
   const fencing = status.fencing.pending.find(({ target }) => target === name);
   if (fencing) {
     const wording = fencingProblem(facts, node, fencing);
@@ -194,7 +227,7 @@ function nodeProblems(facts: HealthFacts, node: NodeStatus): readonly ProblemDra
         ? t`${name} counts as fenced and has not rejoined.`
         : t`${name} was fenced and has not rejoined.`;
       const powerOn = nextStepOf(
-        t`If ${name} is off, fix the cause and run: nyxctl node power-on ${name}. If it has booted, check its network and run there: systemctl start nyxd`,
+        t`If ${name} is off, fix the cause and run: [[nyxctl node power-on ${name}]]. If it has booted, check its network and run there: [[${name}# systemctl start nyxd]]`,
         { type: 'power-on', node: name },
       );
       return [{ ...about, summary, nextStep: facts.canPowerOn(name) && facts.canStoreCommands ? powerOn : start }];
@@ -210,7 +243,7 @@ function nodeProblems(facts: HealthFacts, node: NodeStatus): readonly ProblemDra
     case 'online': {
       // A standby after a failure has its own warning.
       if (!node.standby) return pending === null ? [] : [{ ...about, summary: pending, causes: [], nextStep: null }];
-      const nextStep = nextStepOf(t`When the work on it is finished, run: nyxctl unstandby ${name}`, {
+      const nextStep = nextStepOf(t`When the work on it is finished, run: [[nyxctl unstandby ${name}]]`, {
         type: 'unstandby',
         node: name,
       });

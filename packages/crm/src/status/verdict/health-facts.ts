@@ -36,6 +36,7 @@ import { probeResultOf } from '../../replicated/state/probe-results.ts';
 import { retriesOf } from '../../replicated/state/retries.ts';
 import { clusterModel } from '../../scheduling/cluster-model.ts';
 import { attemptFor, countdownFor } from '../countdowns.ts';
+import { type Rejection, rejectionOf } from '../rejected-peers.ts';
 import { replicaStartAdvice } from '../replica-status.ts';
 import { recoveryAdviceIn } from '../stranded-volumes.ts';
 import { currentTakeovers, type TakeoverOutlook } from '../takeover-outlook.ts';
@@ -87,6 +88,7 @@ export interface HealthFacts {
   readonly hasBans: boolean;
   /** The code with which the members have refused this node. */
   readonly refusalCode: string | undefined;
+  readonly rejectionOf: (node: string) => Rejection | null;
   /** Returns the nodes on which a primitive has a failure, which a cleanup would clear. */
   readonly failedOn: (resource: string) => readonly string[];
   /** Whether a primitive has failed on the node, and has not been stopped since. */
@@ -224,6 +226,7 @@ export function collectHealthFacts(input: StatusInput, status: HealthFacts['stat
     hasPeerWon: hasPeerWon(input),
     hasBans: bansIn(state.agentAttributes).length > 0,
     refusalCode: input.agreement?.refused.find(({ name }) => name === input.self.name)?.code,
+    rejectionOf: (node) => rejectionOf(input, node),
     isAnswering: (service) => probeResultOf(state, service) === 'answered',
     probeProblems: view ? probeProblems(view, assessments) : [],
     countdownFor: (node) => countdownFor(input, node),

@@ -28,7 +28,7 @@ export function whileObserving(
       identity: ['observing'],
       state: 'maintenance',
       summary: t`Nyx only observes the resources of Pacemaker`,
-      nextStep: nextStepOf(t`To hand the resources over to Nyx, run: nyxctl adopt`),
+      nextStep: nextStepOf(t`To hand the resources over to Nyx, run: [[nyxctl adopt]]`),
       services: services.map(({ id }) => id),
     },
   ];

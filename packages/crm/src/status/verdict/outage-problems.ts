@@ -1,7 +1,7 @@
 /** The problems of resources that are down or could not fail over. Each is added to the problem that causes it, if any. */
 
-import type { HealthState, NextStep } from '@nyx/contract';
-import { nextStepOf, type ProblemDraft, worstState } from '@nyx/contract/problems';
+import type { HealthState } from '@nyx/contract';
+import { nextStepOf, type ProblemDraft, type StepDraft, worstState } from '@nyx/contract/problems';
 import { joinSentences, listed, listedInFull, type NyxErrorCode, t, withPeriod } from '@nyx/foundation';
 import { hasFailedToStart, type ResourceAssessment } from '../../health/services.ts';
 import { hasCode, renderPhrase } from '../../reporting/phrases.ts';
@@ -15,24 +15,24 @@ import { redundancyAdvice } from '../replica-status.ts';
 import type { HealthFacts } from './health-facts.ts';
 import { type StatedCondition, stateSentence } from './wording.ts';
 
-export const explainStep = (resource: string): NextStep =>
-  nextStepOf(t`To see the details, run: nyxctl why ${resource}`, { type: 'explain', resource });
+export const explainStep = (resource: string): StepDraft =>
+  nextStepOf(t`To see the details, run: [[nyxctl why ${resource}]]`, { type: 'explain', resource });
 
 /**
  * A cleanup clears the failures on all nodes, so the step names each node that needs a repair. It would also lift the bans
  * on the other nodes, so with a ban the step is for one node at a time.
  */
-export function cleanupStep({ failedOn, hasBans }: HealthFacts, resource: string): NextStep {
+export function cleanupStep({ failedOn, hasBans }: HealthFacts, resource: string): StepDraft {
   const nodes = failedOn(resource);
   const [node] = nodes;
   if (hasBans && node !== undefined) {
     const action = { type: 'cleanup', resource, node } as const;
-    return nextStepOf(t`Fix the cause on ${node}, then run: nyxctl cleanup ${resource} --node ${node}`, action);
+    return nextStepOf(t`Fix the cause on ${node}, then run: [[nyxctl cleanup ${resource} --node ${node}]]`, action);
   }
   const text =
     nodes.length > 1
-      ? t`Fix the cause on ${listedInFull(nodes)}, then run: nyxctl cleanup ${resource}`
-      : t`Fix the cause, then run: nyxctl cleanup ${resource}`;
+      ? t`Fix the cause on ${listedInFull(nodes)}, then run: [[nyxctl cleanup ${resource}]]`
+      : t`Fix the cause, then run: [[nyxctl cleanup ${resource}]]`;
   return nextStepOf(text, { type: 'cleanup', resource });
 }
 
@@ -128,7 +128,7 @@ const unknownReason = ({ status }: HealthFacts, top: string): string | undefined
   status.resources.find(({ id, group, state }) => (group ?? id) === top && state !== 'started')?.why;
 
 /** Names the change after which a service does not start, or does not answer, and adds its rollback if it is the latest. */
-function withCausingChange(step: NextStep | null, assessment: ResourceAssessment | undefined): NextStep | null {
+function withCausingChange(step: StepDraft | null, assessment: ResourceAssessment | undefined): StepDraft | null {
   const { health, causingChange } = assessment ?? {};
   if (!step || !causingChange || health?.is !== 'down') return step;
   if (health.cause?.type !== 'unanswered' && !hasFailedToStart(health.cause)) return step;
@@ -137,7 +137,7 @@ function withCausingChange(step: NextStep | null, assessment: ResourceAssessment
     const earlier = t`The outage began with an earlier change of the configuration. \`nyxctl config diff ${before}\` shows it together with the later ones.`;
     return { ...step, text: joinSentences([earlier, step.text]) };
   }
-  const rollback = t`The outage began with the latest change of the configuration, which \`nyxctl config diff ${before}\` shows. Undoing it can interrupt other services that it affected. To undo it, run: nyxctl config rollback ${before}`;
+  const rollback = t`The outage began with the latest change of the configuration, which \`nyxctl config diff ${before}\` shows. Undoing it can interrupt other services that it affected. To undo it, run: [[nyxctl config rollback ${before}]]`;
   if (hasFailedToStart(health.cause)) return { ...step, text: joinSentences([withPeriod(step.text), rollback]) };
   // A restart with the same configuration cannot help.
   return nextStepOf(joinSentences([t`Check the service and its probe address.`, rollback]));
@@ -151,7 +151,7 @@ function awaitedNode(cause: OutageCause): string | null {
 }
 
 /** The advice for the top-level resource `top`, which is down because `resource` has failed. */
-function repairStep(facts: HealthFacts, top: string, resource: string): NextStep {
+function repairStep(facts: HealthFacts, top: string, resource: string): StepDraft {
   const { attemptFor, allowsRetry } = facts;
   const outlook = attemptFor(top) ? [t`Nyx keeps trying to start the service, but moves nothing that runs.`] : [];
   const untried = facts
@@ -178,17 +178,17 @@ function unansweredStep(
   { status, isUnmanaged }: HealthFacts,
   resource: string,
   { node, isUnmonitored, isSinceStart }: Extract<OutageCause, { type: 'unanswered' }>,
-): NextStep | null {
+): StepDraft | null {
   if (isUnmonitored) return nextStepOf(t`Repair the service by hand, or end maintenance mode.`);
   if (!status.settled) return null;
   if (isUnmanaged(resource)) return nextStepOf(t`Repair the service by hand, or let Nyx manage all of it again.`);
   const text = isSinceStart
-    ? t`The service has not answered since it was started. Check its logs and its configuration on ${node}. After the repair, restart it, which interrupts any client that it serves: nyxctl restart ${resource}`
-    : t`Check the service and its probe address. A restart interrupts any client that it still serves. To restart it, run: nyxctl restart ${resource}`;
+    ? t`The service has not answered since it was started. Check its logs and its configuration on ${node}. After the repair, restart it, which interrupts any client that it serves: [[nyxctl restart ${resource}]]`
+    : t`Check the service and its probe address. A restart interrupts any client that it still serves. To restart it, run: [[nyxctl restart ${resource}]]`;
   return nextStepOf(text, { type: 'restart', resource });
 }
 
-function outageStep(facts: HealthFacts, resource: string, cause: OutageCause | null): NextStep | null {
+function outageStep(facts: HealthFacts, resource: string, cause: OutageCause | null): StepDraft | null {
   const { status, attemptFor } = facts;
   const recovery = facts.recoveryAdviceFor(resource);
   if (recovery) return nextStepOf(recovery);
@@ -196,16 +196,17 @@ function outageStep(facts: HealthFacts, resource: string, cause: OutageCause | n
   if (cause?.type === 'unreachable') return nextStepOf(t`Repair the network of ${cause.node}.`);
   if (cause?.type === 'unanswered') return unansweredStep(facts, resource, cause);
   if (cause?.type === 'restarting')
-    return nextStepOf(t`If it does not finish, check on ${cause.node}: systemctl list-jobs`);
+    return nextStepOf(t`If it does not finish, check on ${cause.node}: [[${cause.node}# systemctl list-jobs]]`);
   if (cause?.type === 'failed' && (status.settled || attemptFor(resource)))
     return repairStep(facts, resource, cause.resource);
   if (!status.settled) return null;
   const node = cause?.type === 'no-node' && cause.nodes.find(({ state }) => state === 'standby')?.node;
-  if (node) return nextStepOf(t`To bring ${node} online, run: nyxctl unstandby ${node}`, { type: 'unstandby', node });
+  if (node)
+    return nextStepOf(t`To bring ${node} online, run: [[nyxctl unstandby ${node}]]`, { type: 'unstandby', node });
   const left = cause === null && status.nodes.find(({ state, pending }) => state === 'left' && pending !== null)?.name;
   return left
     ? nextStepOf(
-        t`Start Nyx on ${left}, or power it off. A false confirmation can destroy data. If it is off and no fence device reports that, run: nyxctl recover`,
+        t`Start Nyx on ${left}, or power it off. A false confirmation can destroy data. If it is off and no fence device reports that, run: [[nyxctl recover]]`,
         { type: 'recover', node: left },
       )
     : explainStep(resource);
@@ -309,10 +310,10 @@ function replicaGapAdvice({ status, replicaStartOf }: HealthFacts, { resources, 
   return { causes: [renderPhrase(why), ...causes], nextStep };
 }
 
-const inviteStep = (): NextStep => nextStepOf(t`To add a node, run: nyxctl invitation create`);
+const inviteStep = (): StepDraft => nextStepOf(t`To add a node, run: [[nyxctl invitation create]]`);
 
-function gapStep({ cause, resources: [resource = ''] }: RecordedGap): NextStep {
+function gapStep({ cause, resources: [resource = ''] }: RecordedGap): StepDraft {
   if (cause === 'no-other-node') return inviteStep();
   if (cause !== 'pinned') return explainStep(resource);
-  return nextStepOf(t`To allow another node in the location constraints, run: nyxctl config edit`);
+  return nextStepOf(t`To allow another node in the location constraints, run: [[nyxctl config edit]]`);
 }

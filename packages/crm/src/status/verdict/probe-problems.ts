@@ -2,7 +2,7 @@
 
 import { nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
 import { joinClauses, joinSentences, listed, t } from '@nyx/foundation';
-import { describeProbeFailure, type NodeProbe, probesOf } from '../../health/client-probes.ts';
+import { describeProbeFailure, type NodeProbe, type ProbeComparison, probesOf } from '../../health/client-probes.ts';
 import type { ResourceAssessment } from '../../health/services.ts';
 import type { ConfiguredState } from '../../replicated/state/cluster-state.ts';
 
@@ -20,6 +20,7 @@ export const probeProblems = (
       ...(probe?.finding === 'partly-answered' && probe.isConfirmed
         ? [partlyAnswered(id, probe.silentOn, failure)]
         : []),
+      ...(probe?.finding === 'answered-locally' && probe.isConfirmed ? [answeredLocally(id, probe, failure)] : []),
       ...(unreliable.length > 0 ? [unreliableService(id, unreliable, failure)] : []),
       ...(unresolved.length > 0 ? [failedLookup(id, unresolved)] : []),
     ];
@@ -29,11 +30,24 @@ const partlyAnswered = (id: string, nodes: readonly string[], failure: string | 
   kind: 'probe',
   identity: [id],
   summary: t`${id} does not answer the client probe from ${listed(nodes)}.`,
-  causes: [failure, t`It answers the other nodes, so some clients may be affected.`],
+  causes: [failure, t`It answers another node, so some clients may be affected.`],
   nextStep: nextStepOf(t`Check the route and the firewall between ${listed(nodes)} and the address of ${id}.`),
   services: [id],
   nodes,
 });
+
+function answeredLocally(id: string, { answeredOn, silentOn }: ProbeComparison, failure: string | null): ProblemDraft {
+  const [hosts, others] = [listed(answeredOn), listed(silentOn)];
+  return {
+    kind: 'probe',
+    identity: [id, 'local'],
+    summary: t`${id} answers only its own host ${hosts}, so all clients may be affected.`,
+    causes: [joinSentences([t`It does not answer the client probe from ${others}.`, failure])],
+    nextStep: nextStepOf(t`Check the firewall of ${hosts}, and the route from ${others} to the address of ${id}.`),
+    services: [id],
+    nodes: [...answeredOn, ...silentOn],
+  };
+}
 
 /** It has no `nodes`, because they cross the threshold at different times, and each change would be a new incident. */
 function unreliableService(id: string, probes: readonly NodeProbe[], failure: string | null): ProblemDraft {

@@ -3,7 +3,7 @@
 import { SCORE_INFINITY, withoutNumber } from '@nyx/config';
 import { BY_CONFIGURATION, type Override, type ResourceStatus } from '@nyx/contract';
 import { nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
-import { joinSentences, listed, t } from '@nyx/foundation';
+import { joinSentences, listed, quoted, t } from '@nyx/foundation';
 import { describeOutageCause } from '../../reporting/service-events.ts';
 import { redundancyAdvice } from '../replica-status.ts';
 import type { HealthFacts } from './health-facts.ts';
@@ -24,7 +24,7 @@ export const resourceProblems = (facts: HealthFacts): readonly ProblemDraft[] =>
 export function describeRequest({ by, reason, at }: Pick<Override, 'by' | 'reason' | 'at'>): string {
   if (by === BY_CONFIGURATION) return t`It is set in the configuration.`;
   const time = `${at.slice(0, 10)} ${at.slice(11, 16)} UTC`;
-  return reason === '' ? t`Requested by ${by} at ${time}.` : t`Requested by ${by} at ${time}: ${reason}`;
+  return reason === '' ? t`Requested by ${by} at ${time}.` : t`Requested by ${by} at ${time}: ${quoted(reason)}`;
 }
 
 const OVERRIDE_PROBLEMS: Record<Override['kind'], (facts: HealthFacts, override: Override) => ProblemDraft> = {
@@ -37,7 +37,7 @@ const OVERRIDE_PROBLEMS: Record<Override['kind'], (facts: HealthFacts, override:
       state: services.some((id) => assessments.get(id)?.health.is === 'stopped') ? 'stopped' : 'degraded',
       summary: t`${resource} was stopped by ${override.by}.`,
       causes: [describeRequest(override)],
-      nextStep: nextStepOf(t`To start it, run: nyxctl start ${resource}`, { type: 'start', resource }),
+      nextStep: nextStepOf(t`To start it, run: [[nyxctl start ${resource}]]`, { type: 'start', resource }),
       services,
     };
   },
@@ -59,7 +59,7 @@ const OVERRIDE_PROBLEMS: Record<Override['kind'], (facts: HealthFacts, override:
         ? editAdvice('maintenance', resumptionCaution())
         : {
             nextStep: nextStepOf(
-              joinSentences([resumptionCaution(), t`To end maintenance mode, run: ${command}`]),
+              joinSentences([resumptionCaution(), t`To end maintenance mode, run: [[${command}]]`]),
               action,
             ),
           }),
@@ -94,7 +94,7 @@ const editAdvice = (
   setting: string,
   caution: string | null = null,
 ): Pick<ProblemDraft, 'nextStep' | 'needsChange'> => ({
-  nextStep: nextStepOf(joinSentences([caution, t`To remove the setting ${setting}, run: nyxctl config edit`])),
+  nextStep: nextStepOf(joinSentences([caution, t`To remove the setting ${setting}, run: [[nyxctl config edit]]`])),
   needsChange: true,
 });
 

@@ -1,7 +1,6 @@
 /** Replaces the advice to run a cleanup that could promote a stale replica. See `rules/stale-replicas.ts`. */
 
-import type { NextStep } from '@nyx/contract';
-import { nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
+import { nextStepOf, type ProblemDraft, type StepDraft } from '@nyx/contract/problems';
 import { joinSentences, t } from '@nyx/foundation';
 import type { StaleReplica } from '../../replicated/rules/stale-replicas.ts';
 import type { HealthFacts } from './health-facts.ts';
@@ -19,7 +18,7 @@ export function withPrimaryFirst(facts: HealthFacts, problem: ProblemDraft): Pro
   const command = ['nyxctl cleanup', cleanup.resource, cleanup.node && `--node ${cleanup.node}`]
     .filter(Boolean)
     .join(' ');
-  const risk = t`The replica on ${node} may be outdated, and the writes that it has missed will be lost if it is promoted. Only if the newer data of ${resource} is gone for good, repair ${node} and run: ${command}`;
+  const risk = t`The replica on ${node} may be outdated, and the writes that it has missed will be lost if it is promoted. Only if the newer data of ${resource} is gone for good, repair ${node} and run: [[${command}]]`;
   return { ...problem, nextStep: nextStepOf(joinSentences([first.text, risk]), first.action) };
 }
 
@@ -31,7 +30,7 @@ function primaryStep(
   facts: HealthFacts,
   { resource, lastPrimary: node }: StaleReplica,
   cleaned: string | null,
-): NextStep {
+): StepDraft {
   const { status, conditionOf, failedOn, isUnmanaged, releasedBy } = facts;
   if (node === null) return nextStepOf(t`First let the node with the newest data of ${resource} become the primary.`);
   if (conditionOf(node) !== 'online')

@@ -156,7 +156,7 @@ function fencingStep(facts: HealthFacts, unfit: ProblemDraft, problems: readonly
   return nextStepOf(
     joinSentences([
       ...tests.slice(0, 1),
-      t`If ${node} cannot be repaired while it runs, fence it, which interrupts ${listed(servicesWith(held))} until another node has taken over: nyxctl node fence ${node} --confirm=${node}`,
+      t`If ${node} cannot be repaired while it runs, fence it, which interrupts ${listed(servicesWith(held))} until another node has taken over: [[nyxctl node fence ${node} --confirm=${node}]]`,
     ]),
     { type: 'fence', node },
   );

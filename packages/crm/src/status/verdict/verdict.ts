@@ -39,15 +39,16 @@ function problemsOf(facts: HealthFacts): readonly HealthProblem[] {
   // A node without a manager is the reason why services cannot be checked, and the headline names them.
   const isExplained = all.some(({ kind, severity }) => kind === 'node' && severity === 'unknown');
   const drafts = all.filter(({ kind, severity }) => !(isExplained && kind === 'outage' && severity === 'unknown'));
+  const nodes = status.nodes.map(({ name }) => name);
   const names = new Set([
     ...assessments.keys(),
-    ...status.nodes.map(({ name }) => name),
+    ...nodes,
     ...[...status.resources, ...status.fencing.devices].map(({ id }) => id),
   ]);
   const acknowledged = new Map(facts.acknowledgments.map((each) => [each.id, each]));
   return [...whileObserving(facts, withStepConditions(facts, drafts)), ...progressProblems(facts, drafts)].map(
     (draft) => {
-      const problem = completeProblem(draft, names);
+      const problem = completeProblem(draft, { names, nodes, seenBy: status.seenBy });
       const found = problem.acknowledgeable && acknowledged.get(problem.id);
       if (!found) return problem;
       return { ...problem, acknowledgment: { by: found.by, reason: found.reason, at: found.at } };

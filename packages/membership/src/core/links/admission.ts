@@ -164,7 +164,7 @@ export class DatagramAdmission {
     const { ledger } = this.#options;
     const { name } = peer.node;
     if (!peer.isReachable) return rejection(ledger.refuseClaimedPeer(reason, name, words, nowMs));
-    const forged = t`${name} has this address and is connected, so the datagrams are probably forged or corrupted`;
+    const forged = t`${name} has this address and was connected. Unless it has just restarted with another key, the datagrams are forged or corrupted`;
     return rejection(ledger.refuseAddress(reason, sourceAddress, forged, nowMs));
   }
 }

@@ -33,6 +33,7 @@ export const REPEAT_MS = 60_000;
 export const ADDRESSES_MAX = 3;
 
 interface Refusal {
+  readonly drop: DropReason;
   readonly reason: string;
   readonly count: number;
   readonly lastMs: number;
@@ -58,13 +59,13 @@ export class DropLedger {
   refuse(reason: DropReason, peer: string, words: string, nowMs: number): LinksTrace | null {
     this.count(reason);
     if (this.#authenticatedPeers.get(peer)?.reason !== words) this.#authenticatedPeers.delete(peer);
-    return record(this.#authenticatedPeers, peer, words, nowMs);
+    return record(this.#authenticatedPeers, reason, peer, words, nowMs);
   }
 
   /** Rejects an unauthenticated datagram that may be from the listed `peer`. */
   refuseClaimedPeer(reason: DropReason, peer: string, words: string, nowMs: number): LinksTrace | null {
     this.count(reason);
-    return record(this.#claimedPeers, peer, words, nowMs);
+    return record(this.#claimedPeers, reason, peer, words, nowMs);
   }
 
   /** Rejects an unauthenticated datagram from an unknown sender. */
@@ -72,7 +73,7 @@ export class DropLedger {
     this.count(reason);
     for (const [each, { lastMs }] of this.#addresses) if (nowMs - lastMs >= REPEAT_MS) this.#addresses.delete(each);
     const hasRoom = this.#addresses.size < ADDRESSES_MAX || this.#addresses.has(address);
-    return hasRoom ? record(this.#addresses, address, words, nowMs) : null;
+    return hasRoom ? record(this.#addresses, reason, address, words, nowMs) : null;
   }
 
   /** Clears the rejections recorded for a node name or an address, because the peer has been accepted. */
@@ -87,7 +88,9 @@ export class DropLedger {
   /** Returns the senders rejected within the last {@link REPEAT_MS}. */
   refusedPeers(nowMs: number): readonly RefusedPeer[] {
     const recent = (refusals: Refusals): RefusedPeer[] =>
-      [...refusals].flatMap(([peer, { reason, lastMs }]) => (nowMs - lastMs < REPEAT_MS ? [{ peer, reason }] : []));
+      [...refusals].flatMap(([peer, { drop, reason, lastMs }]) =>
+        nowMs - lastMs < REPEAT_MS ? [{ peer, reason, ...(drop === 'unknown-key' && { hasOtherKey: true }) }] : [],
+      );
     const unauthenticated = [...recent(this.#claimedPeers), ...recent(this.#addresses)];
     return [
       ...recent(this.#authenticatedPeers),
@@ -96,10 +99,10 @@ export class DropLedger {
   }
 }
 
-function record(refusals: Refusals, peer: string, reason: string, nowMs: number): LinksTrace | null {
+function record(refusals: Refusals, drop: DropReason, peer: string, reason: string, nowMs: number): LinksTrace | null {
   const known = refusals.get(peer);
   const isDue = !known || nowMs - known.tracedMs >= REPEAT_MS;
   const count = (known?.count ?? 0) + 1;
-  refusals.set(peer, { reason, count, lastMs: nowMs, tracedMs: isDue ? nowMs : known.tracedMs });
+  refusals.set(peer, { drop, reason, count, lastMs: nowMs, tracedMs: isDue ? nowMs : known.tracedMs });
   return isDue ? { type: 'peer-refused', peer, reason, count } : null;
 }

@@ -429,6 +429,7 @@ describe('datagram authentication', () => {
         peer,
         reason: expect.stringMatching(words),
         cause: 'unauthenticated',
+        ...(reason === 'unknown-key' && { hasOtherKey: true }),
       });
       const said = world.at(index).traces.filter((trace) => trace.type === 'peer-refused' && trace.peer === peer);
       expect(said).toHaveLength(1);

@@ -1,6 +1,6 @@
 /** Explains resource failures: the node, the fail count and the agent's exit reason. */
 
-import { inEnglish, listed, t, toEnglish } from '@nyx/foundation';
+import { listed, t } from '@nyx/foundation';
 import { isProbe, judgeResult, OCF } from '../../history/result-meaning.ts';
 import { resultWords } from '../../history/result-words.ts';
 import type { OperationRecord, ResourceHistory } from '../../model/history.ts';
@@ -46,24 +46,17 @@ export function failureOn({ model }: PlanIndex, resource: string, node: string):
 export function failureWords({ resource, node, count, last }: NodeFailure): string {
   const isRepeated = count > 1 && count < INFINITY;
   if (!last) return isRepeated ? t`${resource} failed ${count} times on ${node}` : t`${resource} failed on ${node}`;
-  const [operation, result] = [operationWords(last.operation), quoted(last)];
+  const [operation, result] = [operationWords(last.operation), resultWords(last)];
   return isRepeated
     ? t`${resource} failed ${count} times on ${node} (${operation}: ${result})`
     : t`${resource} failed on ${node} (${operation}: ${result})`;
-}
-
-function quoted({ exitReason, ...record }: OperationRecord): string {
-  const words = resultWords(record);
-  return exitReason && toEnglish(exitReason) !== inEnglish(() => resultWords(record))
-    ? t`${words}, "${exitReason}"`
-    : words;
 }
 
 /** Returns a failure as a cause. The remedy is to fix the problem first and then clear the failure. */
 export const failureCause = (failure: NodeFailure): Cause =>
   plainCause(failureWords(failure), {
     remedy: remedy({
-      instructions: t`fix the cause of the ${failure.resource} failure (see nyxctl logs ${failure.resource} --node ${failure.node}), then clear the failure`,
+      instructions: t`fix the cause of the ${failure.resource} failure (see \`nyxctl logs ${failure.resource} --node ${failure.node}\`), then clear the failure`,
       command: `cleanup ${failure.resource}`,
       assumption: `cleanup ${failure.resource}`,
     }),
@@ -159,7 +152,7 @@ function banOfNode(lookup: PlanIndex, failure: NodeFailure): readonly Cause[] {
   const { resource, node, count, last } = failure;
   const lack = last && LACKS[last.status === 'not-installed' ? OCF.notInstalled : last.exitCode];
   if (!lack) return count > 0 ? [tooManyFailures(lookup, failure)] : [];
-  const how = t`${operationWords(isProbe(last) ? 'probe' : last.operation)}: ${quoted(last)}`;
+  const how = t`${operationWords(isProbe(last) ? 'probe' : last.operation)}: ${resultWords(last)}`;
   const say = (nodes: readonly string[]): string => {
     const text = t`${resource} cannot run on ${listed(nodes)}: ${lack()} (${how})`;
     return withNextAttempt(lookup, failure, text) ?? withRetrySetting(lookup, resource, text);

@@ -74,7 +74,7 @@ export const recordedBan = ({ resource }: ResourceAssignment, node: string, ban:
 export function promotionScoreCause(lookup: PlanIndex, { resource }: ResourceAssignment, node: string): Cause {
   const base = stripInstance(resource);
   const ask = remedy({
-    instructions: t`find out why the agent does not allow promotion (see nyxctl logs ${base})`,
+    instructions: t`find out why the agent does not allow promotion (see \`nyxctl logs ${base}\`)`,
     assumption: `set ${node} master-${base}=100`,
   });
   const attribute = `master-${base}`;

@@ -80,7 +80,10 @@ export class StatusOperator {
       const remaining = this.#terminal.manager?.core.status().verdict.problems;
       if (isCommandConditional(problem) && !remaining?.some(({ summary }) => summary === problem.summary)) return;
       const wanted = command();
-      if (wanted) step.request = cluster.ask(this.#terminal, wanted);
+      if (!wanted) return;
+      step.request = cluster.ask(this.#terminal, wanted);
+      // A command that is pasted twice must do no harm, unless it asks for a confirmation.
+      if (action?.type !== 'fence' && action?.type !== 'recover') cluster.ask(this.#terminal, wanted);
     };
     const tasks = tasksOf(problem);
     const isAlternative = action?.type === 'fence' || tasks.some(({ task }) => task === 'start');
