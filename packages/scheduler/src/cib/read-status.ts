@@ -76,24 +76,29 @@ function readRecord(element: XmlElement): OperationRecord {
   return record;
 }
 
+/** Nearly every node has recorded the same agent for a resource, so `known` is shared if it is equal. */
+function agentOf({ attributes }: XmlElement, known: ResourceHistory['agent']): ResourceHistory['agent'] {
+  const { class: agentClass, provider, type } = attributes;
+  if (agentClass === undefined || type === undefined) return undefined;
+  if (known?.class === agentClass && known.provider === provider && known.type === type) return known;
+  return provider === undefined ? { class: agentClass, type } : { class: agentClass, type, provider };
+}
+
 /** Returns the operation history of every resource on every known node, in document order. */
 export function readHistory(document: CibDocument, nodes: readonly NodeModel[]): readonly ResourceHistory[] {
   const history: ResourceHistory[] = [];
+  const agents = new Map<string, ResourceHistory['agent']>();
   const names = new Map(nodes.map((node) => [node.id, node.name]));
   for (const state of childrenOf(childOf(document.root, 'status'), 'node_state')) {
     const node = names.get(state.attributes.id ?? '') ?? state.attributes.uname;
     if (node === undefined) continue;
     for (const entry of childrenOf(childOf(childOf(state, 'lrm'), 'lrm_resources'), 'lrm_resource')) {
-      const { id, class: agentClass, provider, type } = entry.attributes;
-      if (id === undefined) continue;
-      history.push({
-        node,
-        resource: id,
-        ...(agentClass === undefined || type === undefined
-          ? {}
-          : { agent: { class: agentClass, type, ...(provider === undefined ? {} : { provider }) } }),
-        operations: childrenOf(entry, 'lrm_rsc_op').map(readRecord),
-      });
+      const { id: resource } = entry.attributes;
+      if (resource === undefined) continue;
+      const agent = agentOf(entry, agents.get(resource));
+      const operations = childrenOf(entry, 'lrm_rsc_op').map(readRecord);
+      history.push(agent ? { node, resource, agent, operations } : { node, resource, operations });
+      agents.set(resource, agent);
     }
   }
   return history;

@@ -39,6 +39,8 @@ function refuse({ line, column, name }: XmlElement, problem: string, remedy?: st
 function refuseFirst(element: XmlElement, find: typeof problemOf, remedy?: string, parent?: XmlElement): void {
   const problem = find(element, parent);
   if (problem !== null) refuse(element, problem, remedy);
+  // The results of operations are most of a large CIB, and are all supported.
+  if (element.name === 'lrm_resource') return;
   for (const child of element.children) refuseFirst(child, find, remedy, element);
 }
 
