@@ -13,6 +13,8 @@ export interface Rejection {
   readonly peer: string;
   readonly cause: string;
   readonly remedy: string;
+  /** The name and addresses whose own warnings about dropped datagrams would only repeat this. */
+  readonly covers: readonly string[];
 }
 
 /** The steps that give `outdated` the key of `current`. The operator must judge whether it may have that key. */
@@ -37,6 +39,11 @@ export function rejectionOf(input: StatusInput, peer: string): Rejection | null 
   const refused = input.refusedPeers.find((each) => each.peer === peer);
   if (!refused) return null;
   const { code, reason } = refusalByRing(refused);
-  if (!refused.hasOtherKey) return { peer, cause: reason, remedy: warning(code, reason).remedy };
-  return { peer, cause: t`${peer} and ${input.self.name} have different cluster keys`, remedy: keyRemedy(input, peer) };
+  if (!refused.hasOtherKey) return { peer, cause: reason, remedy: warning(code, reason).remedy, covers: [] };
+  return {
+    peer,
+    cause: t`${peer} and ${input.self.name} have different cluster keys`,
+    remedy: keyRemedy(input, peer),
+    covers: [peer, ...(input.configuration?.nodes.find(({ name }) => name === peer)?.links ?? [])],
+  };
 }

@@ -31,7 +31,7 @@ export function secretProblems(
     return isUsed && state !== 'manual' ? problem([], t`the secret ${name} was removed, but is still in use`) : [];
   if (state === 'current') return [];
   if (state === 'manual')
-    return problem([node], t`the file of the secret ${name} was changed or deleted by hand on ${node}`);
+    return problem([node], t`the file of the secret ${name} was changed, restored or deleted by hand on ${node}`);
   return problem(
     [node],
     t`the current value of the secret ${name} is missing on ${node}, so agents there get an older value or none`,

@@ -64,6 +64,7 @@ it.each([
   expect(first).toMatchObject({ nextStep: { text: expect.stringMatching(advice), action: null } });
   expect(first?.nextStep?.text).not.toContain('nyxctl recover');
   expect(first?.details).toContain('nyxctl recover');
+  expect(JSON.stringify(core.status().verdict)).not.toContain('NYX_CLUSTER_DATAGRAMS_REJECTED');
 });
 
 describe('a lost node that cannot be fenced', () => {

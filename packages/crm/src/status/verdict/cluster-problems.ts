@@ -44,8 +44,10 @@ export function clusterProblems(facts: HealthFacts): readonly ProblemDraft[] {
   const unfenced = warned.flatMap(({ kind, nodes = [] }) => (kind === 'fencing' ? nodes : []));
   // The absent nodes are the cause of lost quorum, and a failing device is the cause of failed fencing.
   const nodes = membership.length > 0 ? [] : facts.status.nodes.filter(({ name }) => !unfenced.includes(name));
-  const isRepeated = ({ kind, code, nodes: targets }: ProblemDraft): boolean =>
+  const covered: readonly unknown[] = rejectionsIn(facts).flatMap(({ covers }) => covers);
+  const isRepeated = ({ kind, code, identity, nodes: targets }: ProblemDraft): boolean =>
     kind === 'quorum' ||
+    (code === 'NYX_CLUSTER_DATAGRAMS_REJECTED' && identity.some((subject) => covered.includes(subject))) ||
     (code !== undefined && code === membership[0]?.code) ||
     (kind === 'device' && unfenced.some((name) => targets?.includes(name)));
   // Devices that share a management network fail with the same error as the fencing, so theirs is shown on request.
