@@ -305,6 +305,24 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     await page.locator('main:focus #find').waitFor();
   });
 
+  it('shows a procedure as numbered steps, and copies exactly one command', async () => {
+    const [node = ''] = cluster().nodes;
+    const edit = (script: string) =>
+      cluster().lab.exec(node, ['sh', '-c', `nyxctl config show | sed '${script}' | nyxctl config apply --yes -`], '');
+    const page = await visitor.enter(node, { permissions: ['clipboard-read', 'clipboard-write'] });
+    await edit('$a ring-port: 334');
+    const step = page.locator('[data-numbered="true"] > li').nth(1);
+    await step.getByRole('button', { name: 'Copy' }).click();
+    await step.getByRole('button', { name: 'Copied' }).waitFor();
+    expect(await page.evaluate('navigator.clipboard.readText()')).toMatch(/^nyxctl config show .* stop nyxd$/);
+    expect(await step.locator('p').allTextContents()).toEqual(['On every node, run:']);
+    expect(await step.textContent()).toContain(`On ${cluster().nodes.join(', ')}`);
+    expect(await page.content()).not.toMatch(/\p{Noncharacter_Code_Point}/u);
+    expect(await visitor.barriersOf(page)).toEqual([]);
+    await edit('/^ring-port/d');
+    await isWell(page);
+  });
+
   it('signs in with a link opened in an existing tab, and leaks neither the code nor the token', async () => {
     const [node = ''] = cluster().nodes;
     await (await visitor.enter(node)).context().close();

@@ -1,5 +1,5 @@
 /** Parses API responses and sanitizes their strings for display. */
-import { printable } from '@nyx/foundation/printable';
+import { printableMessage } from '@nyx/foundation/printable';
 
 /**
  * The configuration text is exempt, because it must round-trip unchanged. The editor highlights invisible characters in
@@ -12,4 +12,6 @@ const KEPT_AS_GIVEN = 'document';
  * which invisible characters such as bidirectional overrides could change what a sentence appears to say.
  */
 export const parseSanitized = (json: string): unknown =>
-  JSON.parse(json, (key, value) => (typeof value === 'string' && key !== KEPT_AS_GIVEN ? printable(value) : value));
+  JSON.parse(json, (key, value) =>
+    typeof value === 'string' && key !== KEPT_AS_GIVEN ? printableMessage(value) : value,
+  );

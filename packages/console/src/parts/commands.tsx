@@ -30,6 +30,7 @@ type Step = NextStep['steps'][number];
 function CommandLine({ line, hosts }: Step['commands'][number]) {
   const t = texts().problems;
   const [copied, setCopied] = useState<string | null>(null);
+  const label = copied === line ? t.copied : t.copy;
   const copy = async (): Promise<void> => {
     await navigator.clipboard.writeText(line);
     setCopied(line);
@@ -38,8 +39,8 @@ function CommandLine({ line, hosts }: Step['commands'][number]) {
     <div class="command-line">
       {hosts.length > 0 ? <span class="muted">{t.runOn(hosts.join(', '))}</span> : null}
       <code>{line}</code>
-      <button type="button" class="quiet" aria-label={t.copyCommand(line)} onClick={copy}>
-        {copied === line ? t.copied : t.copy}
+      <button type="button" class="quiet" aria-label={`${label}: ${line}`} onClick={copy}>
+        {label}
       </button>
     </div>
   );

@@ -80,7 +80,6 @@ export const english = {
     runOn: (hosts: string) => `On ${hosts}`,
     copy: 'Copy',
     copied: 'Copied',
-    copyCommand: (line: string) => `Copy: ${line}`,
     more: (count: number) => `${count} more ${count === 1 ? 'problem' : 'problems'}`,
     acknowledged: 'Acknowledged problems',
     acknowledgedCount: (count: number) => `${count} acknowledged`,

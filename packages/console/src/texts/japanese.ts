@@ -76,7 +76,6 @@ export const japanese: Wording = {
     runOn: (hosts) => `${hosts} で実行`,
     copy: 'コピー',
     copied: 'コピーしました',
-    copyCommand: (line) => `コピー: ${line}`,
     more: (count) => `ほかの問題 ${count} 件`,
     acknowledged: '確認済みの問題',
     acknowledgedCount: (count) => `確認済み ${count} 件`,
