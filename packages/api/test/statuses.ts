@@ -159,6 +159,7 @@ function assessed(
     hasBans: false,
     refusalCode: undefined,
     rejectionOf: () => null,
+    isInRing: () => false,
     replicaStartOf: () => null,
     isPermitted: () => true,
     isRecovered: false,

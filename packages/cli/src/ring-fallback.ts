@@ -78,8 +78,9 @@ const unreadableState = (): Warning => ({
   code: 'NYX_CLUSTER_STATE_UNREADABLE',
   message: `The manager cannot read its cluster state in ${STATE_FILE}`,
   remedy: inSteps([
-    marked`If another version of Nyx wrote the file, install that version instead. The log says so: [[journalctl -u nyxd -n 20]].`,
-    marked`Continue only if another node has a readable state. It may be waiting for this node. Otherwise restore a backup with \`nyxctl restore FILE\`. Stop Nyx: [[systemctl stop nyxd]].`,
+    marked`If the log reports a format that this version does not support, install the version that wrote the file instead: [[journalctl -u nyxd -n 20]].`,
+    marked`Continue only if another node has a readable state. It may be waiting for this node. If no node has one, restore a backup instead.`,
+    marked`Stop Nyx: [[systemctl stop nyxd]].`,
     marked`Move the file away: [[mv --backup=numbered ${STATE_FILE} ${STATE_FILE}.damaged]].`,
     marked`Start Nyx, which copies the state from its peers: [[systemctl start nyxd]]`,
   ]),

@@ -53,6 +53,7 @@ it('records no result for a device that no node could query', () => {
 
 it.each([
   ['is quick', '', '', 200, /in 200 ms$/],
+  ['was not asked', 'cipher: 3', 'no secret', 0, /no secret\.?$/],
   [
     'is slow without a cipher suite',
     '',

@@ -36,7 +36,9 @@ export const NODE_SITUATIONS: readonly Situation[] = [
     name: 'starts nyxd when no node responds',
     follows: ['The service is down'],
     async run({ site, active, idle, printed, untilUnserved }) {
-      for (const host of [idle, active]) await host.must('systemctl stop nyxd');
+      await idle.must('systemctl stop nyxd');
+      await untilProblem(active, /has left the cluster.*systemctl start nyxd/);
+      await active.must('systemctl stop nyxd');
       await untilUnserved();
       await onBoth(site, `! ${printed('nyxctl status')}`);
       await onBoth(site, printed('systemctl start nyxd'));

@@ -34,7 +34,7 @@ export function listenerUnit(unit: string): ListenerProcess {
         isKilling = false;
       });
     },
-    remedy: t`If this persists, see: [[systemctl status ${unit}]]`,
+    remedy: t`If this persists, run on that node: [[systemctl status ${unit}]]`,
   };
 }
 

@@ -54,7 +54,7 @@ function bindProblem(host: string, port: number, code: string): NyxError {
   if (code === 'EADDRINUSE')
     return problem(
       t`the port is already in use`,
-      t`Nyx keeps trying. Find the other process with: [[ss -ltnp 'sport = :${port}']]`,
+      t`Nyx keeps trying. To find the other process, run on that node: [[ss -ltnp 'sport = :${port}']]`,
     );
   if (code === 'EACCES')
     return problem(

@@ -9,7 +9,7 @@ import { warning } from '../reporting/warning.ts';
 import type { RingWatch } from './ring-watch.ts';
 
 export const remedyOfUnusableLink = (node: string): string =>
-  t`On ${node}, restore the address, or stop the process that holds the port. It is named in the log: [[${node}# journalctl -u nyxd]]`;
+  t`On ${node}, restore the address if it is missing. If another process holds the port, stop it. The log then names it: [[${node}# journalctl -u nyxd]]`;
 
 /** The subject of an unusable link is its number, by which the verdict makes it the cause of that link's outage. */
 export function linkProblems(self: string, links: readonly LinkView[]): readonly NodeProblem[] {

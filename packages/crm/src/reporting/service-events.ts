@@ -193,7 +193,7 @@ export const SERVICE_EVENTS = {
   ),
   'possible-outage-began': event<{ service: string; startMs: number }>(
     'outage',
-    ({ service }) => t`${service} answers only its own host, so all clients may be affected`,
+    ({ service }) => t`the client probe of ${service} succeeds only on its own host, so all clients may be affected`,
   ),
   'possible-outage-ended': event<{ service: string }>(
     'outage',

@@ -36,6 +36,8 @@ export const isSlow = ({ durationMs }: DeviceAnswer): boolean => durationMs > 50
 export function usualFix(answer: DeviceAnswer, configuration: ClusterConfiguration | null): string | null {
   const { device, agent, failure } = answer;
   if (failure === '' && !isSlow(answer)) return null;
+  // The agent has not run, for example because a secret is missing.
+  if (answer.durationMs === 0) return null;
   if (agent === 'fence_virsh' && failure !== '')
     return t`If the guest names on the hypervisor differ from the node names, map them with the fence device's \`plugs\` setting.`;
   if (!IPMI_AGENTS.test(agent)) return null;

@@ -320,7 +320,7 @@ export const CLUSTER_ERRORS = {
   NYX_CLUSTER_STATE_UNREADABLE: {
     meaning: 'The stored cluster state cannot be read, or has a format that this version of Nyx does not support.',
     remedy:
-      'Install the version of Nyx that wrote the file. If the file is damaged and another node has a readable state, stop nyxd and move the file away; the node then gets the state from its peers, also if they are waiting for it. If no node has a readable state, create the cluster again with: [[nyxctl restore FILE]]',
+      'If another version of Nyx wrote the file, install that version. If the file is damaged and another node has a readable state, stop nyxd and move the file away; the node then gets the state from its peers, also if they are waiting for it. If no node has a readable state, create the cluster again with: [[nyxctl restore FILE]]',
   },
   NYX_CLUSTER_NODE_UNFIT: {
     meaning:
@@ -344,7 +344,8 @@ export const CLUSTER_ERRORS = {
   },
   NYX_CLUSTER_ALERT_UNDELIVERED: {
     meaning: 'An alert could not be delivered. It is queued and retried for one day.',
-    remedy: "Check the recipient's address, and that the node can reach it.",
+    remedy:
+      'Check that the node can reach the recipient, and its address in `nyxctl config show`. To correct a secret, use `nyxctl secret set NAME`. Then run: [[nyxctl alert test ALERT]]',
   },
   NYX_CLUSTER_DATA_FROZEN: {
     meaning:

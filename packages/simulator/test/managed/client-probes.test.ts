@@ -77,7 +77,7 @@ describe('a service that runs but does not answer', () => {
     scene.runFor(100_000);
     expect(status().verdict.problems).toMatchObject([
       {
-        summary: 'service answers only its own host node-1, so all clients may be affected.',
+        summary: 'The client probe of service succeeds only on its own host node-1, so all clients may be affected.',
         nextStep: { text: expect.stringMatching(/firewall of node-1, and the route from node-2/) },
       },
     ]);

@@ -197,11 +197,12 @@ function managerProblem(facts: HealthFacts, name: string): Pick<ProblemDraft, 's
 }
 
 /** An absent node that can be heard is running, so its step is not to start it. */
-function adviceIfHeard(facts: HealthFacts, { name, state, links }: NodeStatus, { nextStep }: ProblemDraft) {
+function adviceIfHeard(facts: HealthFacts, { name, state }: NodeStatus, { nextStep }: ProblemDraft) {
   if (nextStep === null || !ABSENT.includes(state)) return {};
   const rejection = facts.rejectionOf(name);
   if (rejection) return rejectionAdvice(rejection);
-  if (!links.some((link) => link.state === 'up')) return {};
+  // Its links would not tell: they count as up for a while after a shutdown.
+  if (!facts.isInRing(name)) return {};
   const text = t`nyxd runs on ${name}, but has not joined. To see why, run there: [[${name}# nyxctl status]]`;
   return { nextStep: nextStepOf(text) };
 }

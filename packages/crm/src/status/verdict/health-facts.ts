@@ -89,6 +89,8 @@ export interface HealthFacts {
   /** The code with which the members have refused this node. */
   readonly refusalCode: string | undefined;
   readonly rejectionOf: (node: string) => Rejection | null;
+  /** Whether the node's `nyxd` is a member of this ring, with or without a manager. */
+  readonly isInRing: (node: string) => boolean;
   /** Returns the nodes on which a primitive has a failure, which a cleanup would clear. */
   readonly failedOn: (resource: string) => readonly string[];
   /** Whether a primitive has failed on the node, and has not been stopped since. */
@@ -227,6 +229,7 @@ export function collectHealthFacts(input: StatusInput, status: HealthFacts['stat
     hasBans: bansIn(state.agentAttributes).length > 0,
     refusalCode: input.agreement?.refused.find(({ name }) => name === input.self.name)?.code,
     rejectionOf: (node) => rejectionOf(input, node),
+    isInRing: (node) => input.membership?.configuration.members.some(({ name }) => name === node) ?? false,
     isAnswering: (service) => probeResultOf(state, service) === 'answered',
     probeProblems: view ? probeProblems(view, assessments) : [],
     countdownFor: (node) => countdownFor(input, node),
