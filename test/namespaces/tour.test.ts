@@ -125,7 +125,9 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     const block = /^```\nnyxctl resource add.*?^```/ms.exec(pageAt('docs/reference/nyxctl.md'))?.[0] ?? '';
     for (const line of commandLinesIn(block)) {
       const before = await currentDocument();
-      await type(line);
+      // The third BMC does not exist, so the device fails its test.
+      const isTested = /^nyxctl fence-device (add|set|unset) power-third/.test(line);
+      await (isTested ? shell(`${pages.take(line)} && exit 1 || test $? = 1`) : type(line));
       expect((await currentDocument()) === before, line).toBe(line.endsWith(' list'));
     }
     expect(await currentDocument()).not.toMatch(/vip|third|chat/);
