@@ -1,5 +1,5 @@
 /** The actions of an operator, who types only commands that the documentation or Nyx has printed. */
-import type { HealthState } from '@nyx/contract';
+import type { HealthState, StatusView } from '@nyx/contract';
 import { expect, onTestFinished, vi } from 'vitest';
 import { DEADLINE_MS, waitFor } from '../../../tools/lab/deadline.ts';
 import { commandsIn } from '../../documentation/advice.ts';
@@ -81,10 +81,13 @@ export async function advised(host: SystemdHost, start: string): Promise<string>
 
 /** Waits for the first problem to match, and returns the commands of its steps that are for this host. */
 export async function advisedSteps(host: SystemdHost, problem: RegExp): Promise<readonly string[]> {
-  const { verdict } = await untilReported(host, `the first problem ${problem}`, ({ verdict }) =>
-    problem.test(JSON.stringify(verdict.problems[0] ?? '')),
-  );
-  return (verdict.problems[0]?.nextStep?.steps ?? [])
+  // Unlike the API, `nyxctl` has a status without a manager.
+  const first = await waitFor(`the first problem ${problem} on ${host.name}`, DEADLINE_MS, async () => {
+    const { stdout } = await host.run('nyxctl status --json');
+    const found = (JSON.parse(stdout || '{}') as Partial<StatusView>).verdict?.problems[0];
+    return problem.test(JSON.stringify(found ?? '')) && found;
+  });
+  return (first.nextStep?.steps ?? [])
     .flatMap(({ commands }) => commands)
     .flatMap(({ line, hosts }) => (hosts.includes(host.name) ? asStep(line) : []));
 }
