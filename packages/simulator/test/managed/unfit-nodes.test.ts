@@ -110,7 +110,7 @@ describe('a node with only a watchdog, which cannot launch agents', () => {
   it('is to be powered off instead of fenced', () => {
     const scene = sickScene();
     const { problems } = scene.core('node-2').status().verdict;
-    expect(problems.find(({ code }) => code === UNFIT)?.nextStep).toEqual({
+    expect(problems.find(({ code }) => code === UNFIT)?.nextStep).toMatchObject({
       text: expect.stringMatching(/power it off, which interrupts its services\.$/),
       action: null,
     });

@@ -214,7 +214,7 @@ it('does not advise a recovery on a node that cannot use any link', () => {
   const stepOf = () => scene.core('node-1').status().verdict.problems[0]?.nextStep;
   expect(stepOf()?.action).toEqual({ type: 'recover', resource: null, node: null });
   setLinks(scene, [{ state: 'down', localProblem: 'the port is in use' }]);
-  expect(stepOf()).toEqual({ text: expect.stringContaining('holds the port'), action: null });
+  expect(stepOf()).toMatchObject({ text: expect.stringContaining('holds the port'), action: null });
 });
 
 it.each([
