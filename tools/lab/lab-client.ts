@@ -116,11 +116,11 @@ export class Lab {
     const interfaces = isIPv4(node) ? [] : (await this.machine(node)).interfaces;
     const host = interfaces.find(({ network }) => network === 'service')?.address ?? node;
     const path = `/run/door-${randomUUID()}.sock`;
-    const keeper = join(import.meta.dirname, 'door-keeper.ts');
+    const forwarder = join(import.meta.dirname, 'port-forwarder.ts');
     const client = await this.machine('client');
     const switchPid = this.#switchPid();
     const options: SpawnOptions = { stdio: ['pipe', 'pipe', 'inherit'] };
-    const child = await this.spawnIn('client', [process.execPath, keeper, path, host, String(API_PORT)], options);
+    const child = await this.spawnIn('client', [process.execPath, forwarder, path, host, String(API_PORT)], options);
     if (child.stdout) await once(child.stdout, 'data');
     const server = createServer((outer) => {
       const inner = connect({ path: `/proc/${switchPid}/root/proc/${client.pid}/root${path}` });
