@@ -75,6 +75,8 @@ describe('documents', () => {
       expect(path).toContain(`/${number}-`);
       return `| [${number}](${posix.basename(path)}) | ${title}${successor ? ` (superseded by ${successor})` : ''} |`;
     });
+    const numbers = records.map(({ path }) => /\d+/.exec(path)?.[0]);
+    expect(numbers.filter((number, index) => numbers.indexOf(number) !== index)).toEqual([]);
     expect(pageAt('docs/decisions/README.md').match(/^\| \[.*/gm)).toEqual(rows.toSorted());
   });
 

@@ -1,5 +1,5 @@
 /**
- * How a simulated operator understands a next step (decision 0131). The English text is what is being tested, so the operator
+ * How a simulated operator understands a next step (decision 0135). The English text is what is being tested, so the operator
  * reads it, and does nothing that it does not ask for.
  */
 import type { HealthProblem, StepAction } from '@nyx/contract';
