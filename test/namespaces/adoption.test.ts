@@ -275,7 +275,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the migration guide', { timeo
       await second.must(`systemd-run --unit=undo sh -c 'sleep infinity | script -qfc "nyxctl adopt --undo" /tmp/undo'`);
       await second.until('grep Continue /tmp/undo');
       await first.must('systemctl kill --signal=CONT adopt');
-      expect(await outputOfHandover(first)).toContain('Another nyxctl adopt');
+      expect(await outputOfHandover(first)).toContain('Another `nyxctl adopt`');
       await second.must('systemctl stop undo');
       expect((await statusOn(first))?.observing).toBeTruthy();
       expect(await first.must(MAINTENANCE)).toBe('true');
@@ -294,7 +294,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the migration guide', { timeo
     const { first, second } = site();
     await type(first, 'on an old node');
     await signalHandover(first, 'STOP');
-    expect((await second.run('nyxctl adopt --undo')).stderr).toContain('Another nyxctl adopt');
+    expect((await second.run('nyxctl adopt --undo')).stderr).toContain('Another `nyxctl adopt`');
     await first.must('systemctl kill --signal=KILL adopt');
     await second.until(`nyxctl status | grep ${UNFINISHED}`);
     // Pacemaker does not notice this stop.

@@ -46,7 +46,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster created on unconfig
 
   it('is created by one command that can be repeated and overwrites nothing', async () => {
     const alpha = on('nyx-primary');
-    expect((await alpha.run('nyxctl unstandby --all')).stderr).toContain('Create one with nyxctl setup');
+    expect((await alpha.run('nyxctl unstandby --all')).stderr).toContain('Create one with `nyxctl setup`');
     expect((await alpha.run('nyxctl setup web')).stderr).toContain('Pass --protection');
     await alpha.must('install -D -m 600 /etc/hostname /etc/nyx/cluster.key');
     const { stdout, stderr } = await alpha.run('nyxctl setup web --protection none');
@@ -141,7 +141,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster created on unconfig
     await beta.must('mkdir -p /etc/nyx && mount -t tmpfs -o size=4k tmpfs /etc/nyx');
     const failed = await beta.run(join);
     expect(failed.status).toBe(1);
-    expect(failed.stderr).toContain('Then run nyxctl join 10.77.1.1 again with the same invitation.');
+    expect(failed.stderr).toContain('Then run `nyxctl join 10.77.1.1` again with the same invitation.');
     expect(await beta.must('ls -A /etc/nyx')).toBe('');
     await beta.must('umount /etc/nyx');
     expect(await beta.must(join)).toMatch(/nyx-primary and nyx-secondary are connected over \d links\./);
