@@ -307,8 +307,11 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
 
   it('shows a procedure as numbered steps, and copies exactly one command', async () => {
     const [node = ''] = cluster().nodes;
-    const edit = (script: string) =>
-      cluster().lab.exec(node, ['sh', '-c', `nyxctl config show | sed '${script}' | nyxctl config apply --yes -`], '');
+    const edit = async (script: string): Promise<void> => {
+      const apply = `nyxctl config show | sed '${script}' | nyxctl config apply --yes -`;
+      const { status, stderr } = await cluster().lab.exec(node, ['sh', '-c', apply], '');
+      expect(status, stderr).toBe(0);
+    };
     const page = await visitor.enter(node, { permissions: ['clipboard-read', 'clipboard-write'] });
     await edit('$a ring-port: 334');
     const step = page.locator('[data-numbered="true"] > li').nth(1);
