@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/verdict-follows-the-world.t
 edits:
   - file: packages/crm/src/status/verdict/cluster-problems.ts
     find: |
-      nodes.flatMap((node) => nodeProblems(facts, node))
+      nodeProblems(facts, node).map(
     replace: |
-      nodes.flatMap((node) => (node.state === 'fenced' ? [] : nodeProblems(facts, node)))
+      (node.state === 'fenced' ? [] : nodeProblems(facts, node)).map(

@@ -1,7 +1,13 @@
 /** Reads the status, events, replies and alerts of eventful runs as a Japanese operator gets them. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { ManagerCore, messageOf } from '@nyx/crm/core';
-import { keepMessagesAsData, type MessageLanguage, translatedResponse } from '@nyx/foundation';
+import {
+  keepCommandMarks,
+  keepMessagesAsData,
+  type MessageLanguage,
+  translatedResponse,
+  withoutCommandMarks,
+} from '@nyx/foundation';
 import { inLanguage } from '@nyx/foundation/language';
 import { expect, onTestFinished, test } from 'vitest';
 import type { ManagedChecker } from '../src/managed/checkers/checker.ts';
@@ -64,13 +70,14 @@ function textsOf(script: string): Record<MessageLanguage, Set<string>> {
 test.each(SCRIPTS)(
   'stored messages read as plain English does, and a Japanese reader sees no English and leaves no Japanese: %s',
   (name) => {
+    onTestFinished(keepCommandMarks());
     const plain = textsOf(name).en;
     onTestFinished(keepMessagesAsData());
     const { en, ja } = textsOf(name);
     // A difference shows code that searches or cuts a message, which the other tests see only as plain English.
     expect(en).toEqual(plain);
     expect(ja).toContain('クラスタの状態遷移が完了しました');
-    expect([...ja].filter(hasEnglish)).toEqual([]);
+    expect([...ja].map(withoutCommandMarks).filter(hasEnglish)).toEqual([]);
   },
   600_000,
 );
