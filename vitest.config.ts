@@ -52,7 +52,7 @@ const projects: readonly Settings[] = [
     root: `packages/${name}`,
     setupFiles: [
       join(import.meta.dirname, 'test', 'property-seed.ts'),
-      ...(name === 'cli' ? ['test/command-marks.ts'] : []),
+      ...(name === 'cli' ? [join(import.meta.dirname, 'packages', 'cli', 'test', 'command-marks.ts')] : []),
     ],
     include: ['src/**/*.test.ts', 'test/**/*.test.ts'],
     testTimeout: TIMEOUT_MS,

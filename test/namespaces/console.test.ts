@@ -322,7 +322,7 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     expect(await step.textContent()).toContain(`On ${cluster().nodes.join(', ')}`);
     expect(await page.content()).not.toMatch(/\p{Noncharacter_Code_Point}/u);
     expect(await visitor.barriersOf(page)).toEqual([]);
-    await edit('/^ring-port/d');
+    await edit('s/^ring-port: 334/ring-port: 290/');
     await isWell(page);
   });
 
