@@ -8,10 +8,10 @@ import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { assert } from '@nyx/foundation';
 import type { GuestMeasurement } from '../../tools/bench/guests.ts';
+import { WatchSession } from '../../tools/lab/clients/watch-session.ts';
 import { waitFor } from '../../tools/lab/deadline.ts';
 import { requireCommand } from '../../tools/lab/system-command.ts';
 import { ipmiParametersOf, SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
-import { WatchSession } from '../../tools/lab/watch-session.ts';
 import { DEADLINE_MS } from './findings.ts';
 import { REPOSITORY } from './image.ts';
 import type { Pair } from './machine.ts';
@@ -48,7 +48,7 @@ async function printSlowdown(guest: Guest): Promise<void> {
 async function measure(guests: Pair<Guest>, product: Product, event: 'switchover' | 'failover') {
   await awaitFailoverReadiness(guests[0], product);
   // The client runs only during a measurement, because its requests slow a guest down.
-  const client = [join(REPOSITORY, 'tools/lab/client-watch.ts'), SERVICE_ADDRESS];
+  const client = [join(REPOSITORY, 'tools/lab/clients/client-watch.ts'), SERVICE_ADDRESS];
   const watch = new WatchSession(spawn(process.execPath, client, { stdio: ['pipe', 'pipe', 'ignore'] }));
   await watch.untilSteady(STEADY_MS, DEADLINE_MS);
   const [active, other] = watch.pages.at(-1)?.node === guests[0].name ? guests : [guests[1], guests[0]];

@@ -6,8 +6,8 @@
  */
 import { assert, within } from '@nyx/foundation';
 import { GUEST_FAULTS, RECOVERY_MAX_MS, type Recovery } from '../../tools/bench/sick-hosts.ts';
+import { fillScript } from '../../tools/lab/controller/system-disk.ts';
 import { waitFor } from '../../tools/lab/deadline.ts';
-import { fillScript } from '../../tools/lab/system-disk.ts';
 import { hasDrbdState, servedFile } from './disk-checks.ts';
 import type { Pair } from './machine.ts';
 import { areBothActive } from './observers.ts';

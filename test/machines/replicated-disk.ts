@@ -4,7 +4,7 @@
  *
  * Usage: `pnpm e2e drbd [--keep] [--all | FAULT...]`
  */
-import { alertTextsIn, isAlertedOnce } from '../../tools/lab/chat-alerts.ts';
+import { alertTextsIn, isAlertedOnce } from '../../tools/lab/servers/chat-alerts.ts';
 import { activeFirst, checkRoles, isSyncedSecondary, statusOf, write } from './disk-checks.ts';
 import { RARE_FAULTS } from './disk-faults.ts';
 import { FAILOVER_TRIGGERS, type Fault } from './failover-triggers.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { AddressWatch } from '../../tools/lab/address-watch.ts';
+import { AddressWatch } from '../../tools/lab/clients/address-watch.ts';
 import { clusterConfiguration } from '../../tools/lab/cluster-files.ts';
 import type { ClusterSession } from '../../tools/lab/cluster-session.ts';
 import { waitFor } from '../../tools/lab/deadline.ts';

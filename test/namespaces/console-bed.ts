@@ -1,10 +1,10 @@
 /** Test fixtures for the web console: a real browser and a real cluster. */
 import type { BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect } from 'vitest';
+import { SCENES } from '../../tools/lab/clients/console-scenes.ts';
+import { goTo, Visitor } from '../../tools/lab/clients/console-visitor.ts';
 import type { ClusterSession } from '../../tools/lab/cluster-session.ts';
 import { CONSOLE_CLUSTERS, untilWhole } from '../../tools/lab/console-clusters.ts';
-import { SCENES } from '../../tools/lab/console-scenes.ts';
-import { goTo, Visitor } from '../../tools/lab/console-visitor.ts';
 import { findProgram } from '../../tools/lab/packages.ts';
 import { useCluster } from './bed.ts';
 import { canMakeNodes } from './permission.ts';

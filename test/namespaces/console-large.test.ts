@@ -1,6 +1,6 @@
 /** Tests the web console on five nodes with 40 resources. */
 import { describe, expect, it } from 'vitest';
-import { goTo } from '../../tools/lab/console-visitor.ts';
+import { goTo } from '../../tools/lab/clients/console-visitor.ts';
 import { canBrowse, expectAccessibleScenes, pressInPanel, useConsole } from './console-bed.ts';
 
 describe.skipIf(!canBrowse)('the console on the large cluster', () => {

@@ -1,7 +1,7 @@
 /** Tests the web console on the shape of the reference deployment. */
 import { describe, expect, it } from 'vitest';
+import { goTo } from '../../tools/lab/clients/console-visitor.ts';
 import { untilWhole } from '../../tools/lab/console-clusters.ts';
-import { goTo } from '../../tools/lab/console-visitor.ts';
 import { SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
 import { DEADLINE_MS, outputOf } from './bed.ts';
 import { canBrowse, confirmDialog, expectAccessibleScenes, useConsole } from './console-bed.ts';

@@ -2,8 +2,8 @@
 import { execFileSync } from 'node:child_process';
 import type { Locator, Page } from 'playwright-core';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { goTo } from '../../tools/lab/clients/console-visitor.ts';
 import { untilWhole } from '../../tools/lab/console-clusters.ts';
-import { goTo } from '../../tools/lab/console-visitor.ts';
 import { SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
 import { DEADLINE_MS, outputOf } from './bed.ts';
 import { canBrowse, confirmDialog, pressInPanel, useConsole } from './console-bed.ts';

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { goTo, Visitor } from '../../tools/lab/clients/console-visitor.ts';
 import { type ClusterSession, isServing } from '../../tools/lab/cluster-session.ts';
 import { untilWhole } from '../../tools/lab/console-clusters.ts';
-import { goTo, Visitor } from '../../tools/lab/console-visitor.ts';
 import { beginCluster, DEADLINE_MS, otherThan, outputOf, saveLogsOfFailedLab } from './bed.ts';
 import { canBrowse, confirmDialog, expectAccessibleScenes, pressInPanel } from './console-bed.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { AddressWatch } from '../../tools/lab/address-watch.ts';
+import { AddressWatch } from '../../tools/lab/clients/address-watch.ts';
 import { waitFor } from '../../tools/lab/deadline.ts';
 import { SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
 import { DEADLINE_MS, otherThan, outputOf, repeats, useCluster } from './bed.ts';

@@ -5,9 +5,9 @@
  */
 import type { JournalEntry } from '@nyx/contract';
 import { beforeAll, describe, expect, it } from 'vitest';
-import type { AddressWatch } from '../../tools/lab/address-watch.ts';
-import { alertKindsIn, isAlertedOnce } from '../../tools/lab/chat-alerts.ts';
+import type { AddressWatch } from '../../tools/lab/clients/address-watch.ts';
 import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
+import { alertKindsIn, isAlertedOnce } from '../../tools/lab/servers/chat-alerts.ts';
 import { useHosts } from './bed.ts';
 import {
   installOnHosts,

@@ -9,14 +9,14 @@ import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { SimulatedBmc } from '../../tools/lab/bmc.ts';
-import { removeControlGroup } from '../../tools/lab/control-groups.ts';
+import { WatchSession } from '../../tools/lab/clients/watch-session.ts';
+import { removeControlGroup } from '../../tools/lab/controller/control-groups.ts';
+import { networkNamespaceOf, onlyInNamespace } from '../../tools/lab/controller/namespace-guard.ts';
+import { childrenOf } from '../../tools/lab/controller/processes.ts';
 import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
-import { networkNamespaceOf, onlyInNamespace } from '../../tools/lab/namespace-guard.ts';
-import { childrenOf } from '../../tools/lab/processes.ts';
+import { SimulatedBmc } from '../../tools/lab/servers/bmc.ts';
 import { requireCommand, runCommand } from '../../tools/lab/system-command.ts';
 import { CLIENT_NAME, type Machine, machinesOf, SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
-import { WatchSession } from '../../tools/lab/watch-session.ts';
 import { PowerControl } from '../machines/power-control.ts';
 import { SystemdHost } from './systemd-host.ts';
 
@@ -168,7 +168,7 @@ export class HostSite {
   }
 
   #listenToChat(): void {
-    const program = join(import.meta.dirname, '..', '..', 'tools', 'lab', 'webhook-receiver.ts');
+    const program = join(import.meta.dirname, '..', '..', 'tools', 'lab', 'servers', 'webhook-receiver.ts');
     const receiver = this.spawnIn(CLIENT_NAME, [process.execPath, program], { stdio: ['ignore', 'pipe', 'inherit'] });
     if (!receiver.stdout) return;
     createInterface({ input: receiver.stdout }).on('line', (line) => {
@@ -233,7 +233,7 @@ export class HostSite {
 
   /** Starts a client that polls the service. */
   watch(): WatchSession {
-    const program = join(import.meta.dirname, '..', '..', 'tools', 'lab', 'client-watch.ts');
+    const program = join(import.meta.dirname, '..', '..', 'tools', 'lab', 'clients', 'client-watch.ts');
     const command = [process.execPath, program, SERVICE_ADDRESS];
     return new WatchSession(this.spawnIn(CLIENT_NAME, command, { stdio: ['pipe', 'pipe', 'ignore'] }));
   }

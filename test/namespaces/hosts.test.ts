@@ -4,7 +4,7 @@
  */
 
 import { beforeAll, describe, expect, it } from 'vitest';
-import type { AddressWatch } from '../../tools/lab/address-watch.ts';
+import type { AddressWatch } from '../../tools/lab/clients/address-watch.ts';
 import { useHosts } from './bed.ts';
 import {
   installOnHosts,

@@ -2,7 +2,7 @@
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { StatusView } from '@nyx/contract';
-import { AddressWatch } from '../../tools/lab/address-watch.ts';
+import { AddressWatch } from '../../tools/lab/clients/address-watch.ts';
 import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
 import { findProgram } from '../../tools/lab/packages.ts';
 import { WEBHOOK_URL } from '../../tools/lab/topology.ts';

@@ -6,7 +6,7 @@ import { createServer } from 'node:http';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import type { FenceAction } from '../../packages/agents/src/index.ts';
 import { AgentBed, until } from '../../packages/agents/test/agent-bed.ts';
-import { SimulatedBmc } from '../../tools/lab/bmc.ts';
+import { SimulatedBmc } from '../../tools/lab/servers/bmc.ts';
 
 const AGENT = '/usr/sbin/fence_ipmilan';
 const PASSWORD = "-Zq81$x'*";

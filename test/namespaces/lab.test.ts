@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { bringUp } from '../../tools/lab/bring-up.ts';
+import { isRunning } from '../../tools/lab/controller/processes.ts';
 import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
 import type { Lab } from '../../tools/lab/lab-client.ts';
 import { LabDirectory } from '../../tools/lab/lab-directory.ts';
-import { isRunning } from '../../tools/lab/processes.ts';
 import { saveLogsOfFailedLab } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 

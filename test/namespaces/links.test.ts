@@ -1,9 +1,9 @@
 import type { RingReading } from '@nyx/contract';
 import { describe, expect, it } from 'vitest';
-import { AddressWatch } from '../../tools/lab/address-watch.ts';
+import { AddressWatch } from '../../tools/lab/clients/address-watch.ts';
+import { ringOf, udpSocketsOf } from '../../tools/lab/clients/flood.ts';
 import { type ClusterSession, isServing } from '../../tools/lab/cluster-session.ts';
 import { waitFor } from '../../tools/lab/deadline.ts';
-import { ringOf, udpSocketsOf } from '../../tools/lab/flood.ts';
 import { cutLinksFor, DEADLINE_MS, otherThan, outputOf, repeats, useCluster } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 

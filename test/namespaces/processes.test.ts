@@ -1,6 +1,6 @@
 import type { StatusView } from '@nyx/contract';
 import { describe, expect, it } from 'vitest';
-import { AddressWatch } from '../../tools/lab/address-watch.ts';
+import { AddressWatch } from '../../tools/lab/clients/address-watch.ts';
 import { type ClusterSession, PAGE_RESOURCE } from '../../tools/lab/cluster-session.ts';
 import { waitFor } from '../../tools/lab/deadline.ts';
 import { DEADLINE_MS, otherThan, outputOf, useCluster } from './bed.ts';

@@ -7,9 +7,9 @@ import { closeSync, existsSync, openSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { writableControlGroups } from '../../tools/lab/control-groups.ts';
+import { writableControlGroups } from '../../tools/lab/controller/control-groups.ts';
+import { childrenOf, nameOfProcess, type ProcessName, signalProcess } from '../../tools/lab/controller/processes.ts';
 import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
-import { childrenOf, nameOfProcess, type ProcessName, signalProcess } from '../../tools/lab/processes.ts';
 import { type CommandResult, runCommand, withoutMessageMarks } from '../../tools/lab/system-command.ts';
 
 const REPOSITORY = join(import.meta.dirname, '..', '..');

@@ -6,7 +6,7 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import type { Examination, JournalEntry } from '@nyx/contract';
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import type { AddressWatch } from '../../tools/lab/address-watch.ts';
+import type { AddressWatch } from '../../tools/lab/clients/address-watch.ts';
 import { useHosts } from './bed.ts';
 import {
   installOnHosts,

@@ -1,11 +1,11 @@
 /** Two real nodes with a witness and model watchdogs, and the steps that the witness tests share. */
 import type { StatusView } from '@nyx/contract';
 import { expect } from 'vitest';
-import { AddressWatch } from '../../tools/lab/address-watch.ts';
+import { AddressWatch } from '../../tools/lab/clients/address-watch.ts';
 import { clusterConfiguration } from '../../tools/lab/cluster-files.ts';
 import { type ClusterSession, isServing, PAGE_RESOURCE } from '../../tools/lab/cluster-session.ts';
 import { waitFor } from '../../tools/lab/deadline.ts';
-import type { StoreProduct } from '../../tools/lab/store-server.ts';
+import type { StoreProduct } from '../../tools/lab/servers/store-server.ts';
 import { CLIENT_NAME, SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
 import { LabWitness } from '../../tools/lab/witness.ts';
 import { DEADLINE_MS, otherThan, outputOf, useCluster } from './bed.ts';

@@ -2,8 +2,8 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { ModelWatchdog } from '../../tools/lab/model-watchdog.ts';
-import { hasStoreProduct, StoreServer } from '../../tools/lab/store-server.ts';
+import { ModelWatchdog } from '../../tools/lab/controller/model-watchdog.ts';
+import { hasStoreProduct, StoreServer } from '../../tools/lab/servers/store-server.ts';
 import { CLIENT_NAME } from '../../tools/lab/topology.ts';
 import { Share } from '../documentation/shares.ts';
 import { useHosts } from './bed.ts';

@@ -11,7 +11,7 @@ import { inspect, promisify } from 'node:util';
 import { witnessFacts } from '@nyx/doctor';
 import { openWitness, proveStore, type StoreLocation, type WitnessStore } from '@nyx/witness';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { hasStoreProduct, NYXD_WITNESS, type StoreProduct, StoreServer } from '../../tools/lab/store-server.ts';
+import { hasStoreProduct, NYXD_WITNESS, type StoreProduct, StoreServer } from '../../tools/lab/servers/store-server.ts';
 import { DEADLINE_MS } from './bed.ts';
 
 const UNPRIVILEGED_ID = 65_534;

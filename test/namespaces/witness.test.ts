@@ -3,9 +3,9 @@
  * against each backend. Each row starts from a ready witness, and the cluster must return to that without an operator.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { AddressWatch } from '../../tools/lab/address-watch.ts';
+import { AddressWatch } from '../../tools/lab/clients/address-watch.ts';
 import { nodeOf, PAGE_RESOURCE } from '../../tools/lab/cluster-session.ts';
-import { hasStoreProduct } from '../../tools/lab/store-server.ts';
+import { hasStoreProduct } from '../../tools/lab/servers/store-server.ts';
 import { commandLinesIn, pageAt } from '../documentation/command-lines.ts';
 import { otherThan, outputOf } from './bed.ts';
 import { canMakeNodes } from './permission.ts';

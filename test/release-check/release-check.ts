@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { endWithParents } from '../../tools/lab/ownership.ts';
 import { installPackages, missingPackages } from '../../tools/lab/packages.ts';
-import { installS3Servers } from '../../tools/lab/s3-servers.ts';
+import { installS3Servers } from '../../tools/lab/servers/s3-servers.ts';
 import { GATE } from './gate.ts';
 import { Results, treeOf } from './results.ts';
 import { runSteps } from './run-steps.ts';

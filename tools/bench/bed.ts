@@ -5,15 +5,15 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { startLabBmcs } from '../lab/bmc.ts';
 import { bringUp, writeNodeDisks } from '../lab/bring-up.ts';
+import { readTakeover } from '../lab/clients/takeover.ts';
+import { WatchSession } from '../lab/clients/watch-session.ts';
 import { waitFor } from '../lab/deadline.ts';
 import { layOutInstalled } from '../lab/installed-form.ts';
 import type { Lab } from '../lab/lab-client.ts';
 import type { LabDirectory } from '../lab/lab-directory.ts';
-import { readTakeover } from '../lab/takeover.ts';
+import { startLabBmcs } from '../lab/servers/bmc.ts';
 import { machinesOf } from '../lab/topology.ts';
-import { WatchSession } from '../lab/watch-session.ts';
 import type { Contender, EventName, Running } from './contender.ts';
 import { accountOf, outageTimesOf, type TimePart } from './time-account.ts';
 

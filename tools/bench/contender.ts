@@ -1,9 +1,10 @@
 /**
  * The interface that the benchmark uses for Nyx and for the products it is compared with, and the events it measures.
  */
+
+import type { WatchSession } from '../lab/clients/watch-session.ts';
 import type { ClusterSession } from '../lab/cluster-session.ts';
 import type { Lab } from '../lab/lab-client.ts';
-import type { WatchSession } from '../lab/watch-session.ts';
 
 /** The events in the order they are run. Events that power off a node come last. */
 export const EVENTS = ['link-cut', 'nginx-killed', 'switchover', 'failover', 'failover-slow-device'] as const;

@@ -3,7 +3,7 @@
  * received and, below them, the phases of the outage. Does no I/O.
  */
 
-import type { PageAnswer } from '../lab/outage.ts';
+import type { PageAnswer } from '../lab/clients/outage.ts';
 import type { TimePart } from './time-account.ts';
 
 export interface DrawnFailover {

@@ -8,7 +8,7 @@
  */
 import { loadavg } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
-import { AddressWatch } from '../lab/address-watch.ts';
+import { AddressWatch } from '../lab/clients/address-watch.ts';
 import { ClusterSession } from '../lab/cluster-session.ts';
 import { DEADLINE_MS, waitFor } from '../lab/deadline.ts';
 import { layOutInstalled } from '../lab/installed-form.ts';

@@ -5,15 +5,15 @@
 import { loadavg } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { AddressWatch } from '../lab/address-watch.ts';
+import { AddressWatch } from '../lab/clients/address-watch.ts';
 import { nodesConfiguration } from '../lab/cluster-files.ts';
 import { ClusterSession } from '../lab/cluster-session.ts';
+import { buildSystemImage } from '../lab/controller/system-image.ts';
 import { DEADLINE_MS, waitFor } from '../lab/deadline.ts';
 import type { Lab } from '../lab/lab-client.ts';
 import type { LabDirectory } from '../lab/lab-directory.ts';
 import { primitive } from '../lab/pacemaker.ts';
 import { requireCommand, runCommand } from '../lab/system-command.ts';
-import { buildSystemImage } from '../lab/system-image.ts';
 import { CLIENT_NAME, SERVICE_ADDRESS } from '../lab/topology.ts';
 import { LabWitness } from '../lab/witness.ts';
 import { quoted } from './bed.ts';

@@ -2,8 +2,8 @@
  * Splits the outage of one Nyx failover into phases, using the event log and the client's HTTP responses. Does no I/O.
  */
 import type { JournalEntry } from '@nyx/contract';
+import type { PageAnswer } from '../lab/clients/outage.ts';
 import { PAGE_RESOURCE } from '../lab/cluster-session.ts';
-import type { PageAnswer } from '../lab/outage.ts';
 
 export interface TimePart {
   readonly name: string;

@@ -1,7 +1,7 @@
 /** The rows of `pnpm bench faults` for two nodes with a witness. Each row gets a new lab, with the lab's model watchdog. */
 import { loadavg } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
-import { AddressWatch } from '../lab/address-watch.ts';
+import { AddressWatch } from '../lab/clients/address-watch.ts';
 import type { ClusterSession } from '../lab/cluster-session.ts';
 import { DEADLINE_MS, waitFor } from '../lab/deadline.ts';
 import type { Lab } from '../lab/lab-client.ts';

@@ -3,10 +3,10 @@
  * Each step is shown with its equivalent command.
  */
 import { NyxError } from '@nyx/foundation';
+import type { Takeover } from '../lab/clients/takeover.ts';
+import type { Outage } from '../lab/clients/watch-session.ts';
 import { type ClusterSession, isServing, PAGE_RESOURCE } from '../lab/cluster-session.ts';
 import { waitFor } from '../lab/deadline.ts';
-import type { Takeover } from '../lab/takeover.ts';
-import type { Outage } from '../lab/watch-session.ts';
 import { reasonFor } from './reason.ts';
 import type { Stage } from './stage.ts';
 

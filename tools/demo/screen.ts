@@ -4,7 +4,7 @@
  * The output has at most {@link SCREEN_ROWS} rows and fits the given width, so an 80x24 terminal does not scroll.
  */
 import type { ResourceStatus, StatusView } from '@nyx/contract';
-import type { PageAnswer } from '../lab/outage.ts';
+import type { PageAnswer } from '../lab/clients/outage.ts';
 import type { Palette } from './palette.ts';
 import { wrap } from './wrap.ts';
 

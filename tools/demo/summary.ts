@@ -1,6 +1,6 @@
 /** Formats the demo's final summary: the measured times, the slowest phase, and commands to try next. Does no I/O. */
-import { slowestPart } from '../lab/takeover.ts';
-import type { Outage } from '../lab/watch-session.ts';
+import { slowestPart } from '../lab/clients/takeover.ts';
+import type { Outage } from '../lab/clients/watch-session.ts';
 import type { Palette } from './palette.ts';
 import { type DemoResults, seconds } from './scenario.ts';
 import { wrap } from './wrap.ts';

@@ -20,12 +20,12 @@ import { NyxError } from '@nyx/foundation';
 import { formatKeyFile, generateKey } from '@nyx/membership';
 import { type ClusterOptions, clusterConfiguration, hostsFile, NODE_READY_SCRIPT } from './cluster-files.ts';
 import type { LabSpecification, SystemDisks } from './contract.ts';
-import { makeControlGroup, writableControlGroups } from './control-groups.ts';
+import { makeControlGroup, writableControlGroups } from './controller/control-groups.ts';
+import { nameOfProcess } from './controller/processes.ts';
 import { waitFor } from './deadline.ts';
 import { endLab, Lab } from './lab-client.ts';
 import type { LabDirectory } from './lab-directory.ts';
 import { findProgram } from './packages.ts';
-import { nameOfProcess } from './processes.ts';
 import { machinesOf, WEBHOOK_URL } from './topology.ts';
 
 const REPOSITORY = realpathSync(join(import.meta.dirname, '..', '..'));
@@ -151,8 +151,8 @@ function writePrograms(directory: LabDirectory, { mode }: LabSpecification): voi
   }
   const client = directory.programsOf('client');
   executable(join(client, 'nyxctl'), launcher('packages/cli/src/nyxctl.ts'));
-  executable(join(client, 'nyx-webhook-receiver'), launcher('tools/lab/webhook-receiver.ts'));
-  executable(join(client, 'nyx-client-watch'), launcher('tools/lab/client-watch.ts'));
+  executable(join(client, 'nyx-webhook-receiver'), launcher('tools/lab/servers/webhook-receiver.ts'));
+  executable(join(client, 'nyx-client-watch'), launcher('tools/lab/clients/client-watch.ts'));
 }
 
 async function startKeeper(lab: Lab, specification: LabSpecification, owned: boolean): Promise<void> {
@@ -160,7 +160,7 @@ async function startKeeper(lab: Lab, specification: LabSpecification, owned: boo
   const log = openSync(directory.controllerLog, 'a');
   const user = specification.mode === 'user' ? ['--user', '--map-root-user'] : [];
   const namespaces = ['--mount', '--net', '--pid', '--fork', '--kill-child', '--mount-proc'];
-  const controller = [process.execPath, join(import.meta.dirname, 'controller.ts'), directory.path];
+  const controller = [process.execPath, join(import.meta.dirname, 'controller', 'controller.ts'), directory.path];
   const keeper = spawn(
     'unshare',
     [...user, ...namespaces, 'sh', join(import.meta.dirname, 'machine', 'keeper.sh'), ...controller],

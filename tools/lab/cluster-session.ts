@@ -5,13 +5,13 @@
 import type { JournalEntry, StatusView } from '@nyx/contract';
 import { NyxError } from '@nyx/foundation';
 import { type BringUpOptions, bringUp } from './bring-up.ts';
+import { readTakeover, type Takeover } from './clients/takeover.ts';
+import { type Outage, WatchSession } from './clients/watch-session.ts';
 import { waitFor } from './deadline.ts';
 import type { Lab } from './lab-client.ts';
 import type { LabDirectory } from './lab-directory.ts';
 import type { CommandResult } from './system-command.ts';
-import { readTakeover, type Takeover } from './takeover.ts';
 import { machinesOf } from './topology.ts';
-import { type Outage, WatchSession } from './watch-session.ts';
 
 /** The timeouts are generous so that a busy machine does not cause failures. */
 const BOOTSTRAP_DEADLINE_MS = 180_000;

@@ -1,6 +1,6 @@
 /** The messages between the lab's command line and its controller, and the types that `--json` prints. */
 import type { NyxErrorCode } from '@nyx/foundation';
-import type { Fault } from './faults.ts';
+import type { Fault } from './controller/faults.ts';
 import type { NetworkName } from './topology.ts';
 
 /** Puts each node's /etc, /var and /srv on a block device of its own. Needs root. */

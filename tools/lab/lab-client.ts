@@ -20,11 +20,11 @@ import type {
   LabStatus,
   MachineStatus,
 } from './contract.ts';
-import { joining, legacyGroupsOf, removeControlGroup } from './control-groups.ts';
+import { joining, legacyGroupsOf, removeControlGroup } from './controller/control-groups.ts';
+import { networkNamespaceOf, onlyInNamespace } from './controller/namespace-guard.ts';
+import { childrenOf, isRunning, signalProcess } from './controller/processes.ts';
 import { waitFor } from './deadline.ts';
 import type { LabDirectory, LabRecord } from './lab-directory.ts';
-import { networkNamespaceOf, onlyInNamespace } from './namespace-guard.ts';
-import { childrenOf, isRunning, signalProcess } from './processes.ts';
 import { type CommandResult, requireCommand, withoutMessageMarks } from './system-command.ts';
 
 const API_PORT = 2224;
@@ -116,7 +116,7 @@ export class Lab {
     const interfaces = isIPv4(node) ? [] : (await this.machine(node)).interfaces;
     const host = interfaces.find(({ network }) => network === 'service')?.address ?? node;
     const path = `/run/door-${randomUUID()}.sock`;
-    const forwarder = join(import.meta.dirname, 'port-forwarder.ts');
+    const forwarder = join(import.meta.dirname, 'clients', 'port-forwarder.ts');
     const client = await this.machine('client');
     const switchPid = this.#switchPid();
     const options: SpawnOptions = { stdio: ['pipe', 'pipe', 'inherit'] };

@@ -4,7 +4,7 @@
  */
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ProcessName } from './processes.ts';
+import type { ProcessName } from './controller/processes.ts';
 
 /** The processes and the control group that belong to a lab. Needed to clean up outside the lab directory. */
 export interface LabRecord {

@@ -5,12 +5,12 @@ import { constants } from 'node:os';
 import { isNyxError, NyxError } from '@nyx/foundation';
 import { type Invocation, LAB_HELP, parseCommandLine } from './command-line.ts';
 import type { LabStatus } from './contract.ts';
-import { describeFault } from './faults.ts';
+import { describeFault } from './controller/faults.ts';
+import { childrenOf, signalProcess } from './controller/processes.ts';
 import { Lab } from './lab-client.ts';
 import { LabDirectory } from './lab-directory.ts';
 import { installPackages, missingPackages, missingPackagesError, requirePackages } from './packages.ts';
-import { childrenOf, signalProcess } from './processes.ts';
-import { installS3Servers } from './s3-servers.ts';
+import { installS3Servers } from './servers/s3-servers.ts';
 
 const EXIT = { done: 0, failed: 1, usage: 2, unavailable: 3, notRun: 125 } as const;
 

@@ -6,10 +6,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { NyxError } from '@nyx/foundation';
+import { ancestors, commandLineOf, isRunning, signalProcess } from './controller/processes.ts';
 import { waitFor } from './deadline.ts';
 import { Lab } from './lab-client.ts';
 import { LabDirectory } from './lab-directory.ts';
-import { ancestors, commandLineOf, isRunning, signalProcess } from './processes.ts';
 
 const PREDECESSOR_DEADLINE_MS = 10_000;
 const LOOK_AT_PARENTS_EVERY_MS = 250;

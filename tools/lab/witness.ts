@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Lab } from './lab-client.ts';
-import { type StoreProduct, StoreServer } from './store-server.ts';
+import { type StoreProduct, StoreServer } from './servers/store-server.ts';
 import { CLIENT_NAME } from './topology.ts';
 
 const PORT = 2225;

@@ -15,7 +15,7 @@ import { request } from 'node:http';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
-import { SimulatedBmc } from '../../../tools/lab/bmc.ts';
+import { SimulatedBmc } from '../../../tools/lab/servers/bmc.ts';
 import { macAddress, run } from '../image.ts';
 import { Machine, sshArgumentsFor } from '../machine.ts';
 import { DATA_BYTES, SPARE_BYTES } from './disks.ts';

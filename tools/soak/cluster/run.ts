@@ -11,7 +11,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { availableParallelism, loadavg } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { AddressWatch } from '../../lab/address-watch.ts';
+import { AddressWatch } from '../../lab/clients/address-watch.ts';
 import { layOutInstalled } from '../../lab/installed-form.ts';
 import { withOwnLab } from '../../lab/ownership.ts';
 import { requirePackages } from '../../lab/packages.ts';

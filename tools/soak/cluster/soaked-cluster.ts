@@ -7,11 +7,11 @@ import { bringUp } from '../../lab/bring-up.ts';
 import { nodesConfiguration } from '../../lab/cluster-files.ts';
 import { isServing, nodeOf, PAGE_RESOURCE } from '../../lab/cluster-session.ts';
 import type { MachineStatus } from '../../lab/contract.ts';
+import { signalProcess } from '../../lab/controller/processes.ts';
 import { waitFor } from '../../lab/deadline.ts';
 import type { Lab } from '../../lab/lab-client.ts';
 import type { LabDirectory } from '../../lab/lab-directory.ts';
 import { LoggingAgent } from '../../lab/logging-agent.ts';
-import { signalProcess } from '../../lab/processes.ts';
 import { CLIENT_NAME, SERVICE_ADDRESS } from '../../lab/topology.ts';
 import { LabWitness } from '../../lab/witness.ts';
 import {

@@ -2,8 +2,8 @@
 import { appendFileSync, lstatSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { MachineStatus } from '../../lab/contract.ts';
+import { commandLineOf, nameOfProcess, type ProcessName } from '../../lab/controller/processes.ts';
 import type { LabDirectory } from '../../lab/lab-directory.ts';
-import { commandLineOf, nameOfProcess, type ProcessName } from '../../lab/processes.ts';
 import { collectGarbage, collectorCode } from './garbage.ts';
 
 /** For each daemon, the last path component of an argument that only its command line has. */

@@ -40,7 +40,7 @@ type Driver = ReturnType<WatchdogDevice['open']>;
 
 const isContained = (): boolean => readlinkSync('/proc/self/ns/pid') !== HOST_PID_NAMESPACE;
 
-/** The lab's model (`tools/lab/model-watchdog.ts`) is a FIFO. Outside a lab node, a FIFO is rejected like any file. */
+/** The lab's model (`tools/lab/controller/model-watchdog.ts`) is a FIFO. Outside a lab node, a FIFO is rejected like any file. */
 const isLabModel = (path: string): boolean =>
   statSync(path).isFIFO() && isContained() && existsSync('/run/nyx-lab/power/socket');
 

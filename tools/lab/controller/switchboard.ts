@@ -2,9 +2,10 @@
  * The lab's virtual switch: one bridge per network, one port per machine interface, and the fault rules. This code runs
  * in the switch's network namespace.
  */
+
+import { requireCommand, runCommand } from '../system-command.ts';
+import { bridgeOf, type Machine, NETWORKS, type NetworkName } from '../topology.ts';
 import { type Fault, ruleSetOf, timedCutRuleSet } from './faults.ts';
-import { requireCommand, runCommand } from './system-command.ts';
-import { bridgeOf, type Machine, NETWORKS, type NetworkName } from './topology.ts';
 
 const inBatch = (lines: readonly string[]): Promise<string> =>
   requireCommand('ip', ['-batch', '-'], `${lines.join('\n')}\n`);

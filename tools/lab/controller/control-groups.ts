@@ -13,7 +13,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, join } from 'node:path';
-import type { MachineLimits } from './contract.ts';
+import type { MachineLimits } from '../contract.ts';
 
 /** Returns the host's cgroup2 mount point if it is writable, otherwise null. */
 export function writableControlGroups(): string | null {

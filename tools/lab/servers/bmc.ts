@@ -5,8 +5,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Lab } from './lab-client.ts';
-import { bridgeOf, ipmiParametersOf, machinesOf } from './topology.ts';
+import type { Lab } from '../lab-client.ts';
+import { bridgeOf, ipmiParametersOf, machinesOf } from '../topology.ts';
 
 const CHASSIS_CONTROL = join(import.meta.dirname, 'chassis-control');
 

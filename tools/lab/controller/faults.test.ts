@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { machinesOf } from '../topology.ts';
 import { describeFault, faultsBetween, ruleSetOf, withFaults } from './faults.ts';
-import { machinesOf } from './topology.ts';
 
 const machines = machinesOf(2);
 const rulesOf = (faults: Parameters<typeof ruleSetOf>[0]): readonly string[] =>

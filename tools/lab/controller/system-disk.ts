@@ -5,8 +5,8 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { DiskState, SystemDisks } from './contract.ts';
-import { requireCommand } from './system-command.ts';
+import type { DiskState, SystemDisks } from '../contract.ts';
+import { requireCommand } from '../system-command.ts';
 
 const EMPTY_DISK_SIZE = '256M';
 /** EXT4_IOC_SHUTDOWN with EXT4_GOING_FLAGS_NOLOGFLUSH. XFS enters the same state by itself after a failed log write. */

@@ -2,7 +2,7 @@
  * A fake Mattermost server on the client machine. It prints each incoming webhook to the client's log as one JSON line.
  */
 import { createServer } from 'node:http';
-import { WEBHOOK_URL } from './topology.ts';
+import { WEBHOOK_URL } from '../topology.ts';
 
 const BODY_BYTES_MAX = 65_536;
 const { hostname, port, pathname } = new URL(WEBHOOK_URL);

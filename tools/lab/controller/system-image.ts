@@ -1,10 +1,10 @@
 /** Builds the image for system disks that also hold a node's programs: Debian with nginx, the agents, Pacemaker and Nyx. */
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { findProgram, installPackages } from './packages.ts';
-import { requireCommand } from './system-command.ts';
+import { findProgram, installPackages } from '../packages.ts';
+import { requireCommand } from '../system-command.ts';
 
-const REPOSITORY = join(import.meta.dirname, '..', '..');
+const REPOSITORY = join(import.meta.dirname, '..', '..', '..');
 
 /** The guests' root disk has links in place of Nyx. */
 const INSTALL = `mount -n -o loop "$1" "$2"

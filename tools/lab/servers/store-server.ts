@@ -2,8 +2,8 @@
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { DEADLINE_MS, waitFor } from './deadline.ts';
-import { findProgram } from './packages.ts';
+import { DEADLINE_MS, waitFor } from '../deadline.ts';
+import { findProgram } from '../packages.ts';
 import { S3_PROGRAMS } from './s3-servers.ts';
 
 export type StoreProduct = 'nyx' | 'etcd' | 'seaweedfs' | 'minio';
@@ -19,7 +19,7 @@ export interface StoreHost {
 
 export const NYXD_WITNESS = [
   process.execPath,
-  join(import.meta.dirname, '../../packages/daemon/src/nyxd.ts'),
+  join(import.meta.dirname, '../../../packages/daemon/src/nyxd.ts'),
   'witness',
 ];
 const PROGRAMS = { nyx: process.execPath, etcd: 'etcd', ...S3_PROGRAMS };

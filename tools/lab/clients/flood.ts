@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import type { RingReading } from '@nyx/contract';
 import { assert } from '@nyx/foundation';
 import { DEFAULT_RING_PORT } from '@nyx/membership';
-import type { ClusterSession } from './cluster-session.ts';
-import { bridgeOf, type Machine, machinesOf, type NetworkName } from './topology.ts';
+import type { ClusterSession } from '../cluster-session.ts';
+import { bridgeOf, type Machine, machinesOf, type NetworkName } from '../topology.ts';
 
 export interface Flood {
   readonly node: string;

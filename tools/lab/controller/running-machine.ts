@@ -9,15 +9,15 @@ import { appendFileSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { NyxError } from '@nyx/foundation';
-import type { LabSpecification, MachineLimits, MachineStatus, PowerState } from './contract.ts';
+import type { LabSpecification, MachineLimits, MachineStatus, PowerState } from '../contract.ts';
+import type { LabDirectory } from '../lab-directory.ts';
+import type { Machine } from '../topology.ts';
 import { enableLimits, joining, legacyGroupsOf, removeControlGroup, setLimits } from './control-groups.ts';
-import type { LabDirectory } from './lab-directory.ts';
 import { ModelWatchdog } from './model-watchdog.ts';
 import { networkNamespaceOf } from './namespace-guard.ts';
 import { childrenOf, pidNamespaceOf, processesOfNamespace } from './processes.ts';
 import { plugIn, portsDown, unplug } from './switchboard.ts';
 import { SystemDisk } from './system-disk.ts';
-import type { Machine } from './topology.ts';
 
 const BOOT_DEADLINE_MS = 90_000;
 /**
@@ -337,7 +337,7 @@ export class RunningMachine {
       env: {
         PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
         LANG: 'C.UTF-8',
-        BOOT: join(import.meta.dirname, 'machine', 'boot.sh'),
+        BOOT: join(import.meta.dirname, '..', 'machine', 'boot.sh'),
         MACHINE: name,
         DISK: disk,
         USR: this.#systemDisk?.usr ?? '',

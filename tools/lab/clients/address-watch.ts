@@ -5,9 +5,9 @@
 import type { ChildProcess, SpawnOptions } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
-import type { ClusterSession } from './cluster-session.ts';
-import { endCommand } from './lab-client.ts';
-import { SERVICE_ADDRESS } from './topology.ts';
+import type { ClusterSession } from '../cluster-session.ts';
+import { endCommand } from '../lab-client.ts';
+import { SERVICE_ADDRESS } from '../topology.ts';
 
 /** A period during which a node had the address, in milliseconds since the epoch. */
 export interface Holding {

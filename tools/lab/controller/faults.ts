@@ -4,7 +4,7 @@
  * The rules apply in the virtual switch, to every frame including ARP. An affected node keeps its carrier but receives
  * nothing, which is harder to detect than an unplugged cable.
  */
-import type { Machine, NetworkName } from './topology.ts';
+import type { Machine, NetworkName } from '../topology.ts';
 
 /** Drops frames from `from` to `to` on `network`. A null `from` or `to` matches every machine. */
 export interface Fault {

@@ -11,12 +11,12 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import { connect, createServer as createSocketServer, type Socket } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
 import { NyxError } from '@nyx/foundation';
-import type { LabErrorReply, LabOutcome, LabRequest, LabSpecification, LabStatus } from './contract.ts';
+import type { LabErrorReply, LabOutcome, LabRequest, LabSpecification, LabStatus } from '../contract.ts';
+import { LabDirectory } from '../lab-directory.ts';
+import { machinesOf } from '../topology.ts';
 import { type Fault, faultsBetween, withFaults } from './faults.ts';
-import { LabDirectory } from './lab-directory.ts';
 import { RunningMachine } from './running-machine.ts';
 import { applyFaults, cutFor, makeBridges, portsUp } from './switchboard.ts';
-import { machinesOf } from './topology.ts';
 
 class Controller {
   readonly #directory: LabDirectory;

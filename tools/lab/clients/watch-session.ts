@@ -3,10 +3,10 @@
  */
 import type { ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
-import { waitFor } from './deadline.ts';
-import type { Lab } from './lab-client.ts';
+import { waitFor } from '../deadline.ts';
+import type { Lab } from '../lab-client.ts';
+import { CLIENT_NAME, SERVICE_ADDRESS } from '../topology.ts';
 import { inOrder, longestGapMs, type PageAnswer } from './outage.ts';
-import { CLIENT_NAME, SERVICE_ADDRESS } from './topology.ts';
 
 /** The number of responses to keep, which is more than any measurement needs. Older responses are discarded. */
 const ANSWERS_MAX = 120_000;

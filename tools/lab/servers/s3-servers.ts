@@ -1,6 +1,6 @@
 /** Finds and installs the S3 servers for the witness tests. Debian has none, so they come from conda-forge. */
-import { findProgram } from './packages.ts';
-import { requireCommand } from './system-command.ts';
+import { findProgram } from '../packages.ts';
+import { requireCommand } from '../system-command.ts';
 
 const PREFIX = '/opt/nyx-lab-s3';
 /** The versions are fixed, because the tests expect this SeaweedFS to pass the proof and this MinIO to fail it. */

@@ -1,9 +1,9 @@
 /** Drives the web console in a real browser, which connects through the lab's client machine. */
 import { AxeBuilder } from '@axe-core/playwright';
 import { type Browser, type BrowserContext, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
-import type { ClusterSession } from './cluster-session.ts';
-import { DEADLINE_MS, waitFor } from './deadline.ts';
-import { findProgram } from './packages.ts';
+import type { ClusterSession } from '../cluster-session.ts';
+import { DEADLINE_MS, waitFor } from '../deadline.ts';
+import { findProgram } from '../packages.ts';
 
 /** Chromium flags that stop the browser from contacting outside servers. */
 const QUIET = ['--disable-background-networking', '--disable-component-update', '--disable-sync', '--disable-quic'];
