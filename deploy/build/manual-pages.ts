@@ -3,8 +3,9 @@
  *
  * Usage: `node deploy/build/manual-pages.ts MAN_DIRECTORY`
  */
+
+import { GLOBAL_OPTIONS } from '../../packages/cli/src/arguments/command-line.ts';
 import type { Command, OptionDescriptions, TableEntry } from '../../packages/cli/src/command.ts';
-import { GLOBAL_OPTIONS } from '../../packages/cli/src/command-line.ts';
 import { COMMANDS } from '../../packages/cli/src/command-table.ts';
 import { EXIT } from '../../packages/cli/src/exit-code.ts';
 import { DAEMON_USAGE } from '../../packages/daemon/src/command-line.ts';

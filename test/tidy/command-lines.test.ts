@@ -3,16 +3,16 @@
  * documented line is assigned to a test in `test/documentation/shares.ts`.
  */
 import { describe, expect, test } from 'vitest';
-import type { CommandContext } from '../../packages/cli/src/command.ts';
 import {
   argumentRange,
   findCommand,
   GLOBAL_OPTIONS,
   helpTopic,
   splitCommandLine,
-} from '../../packages/cli/src/command-line.ts';
+} from '../../packages/cli/src/arguments/command-line.ts';
+import { UsageError } from '../../packages/cli/src/arguments/usage-error.ts';
+import type { CommandContext } from '../../packages/cli/src/command.ts';
 import { ENTRIES, groupEntries } from '../../packages/cli/src/command-table.ts';
-import { UsageError } from '../../packages/cli/src/usage-error.ts';
 import { SCRIPTS } from '../../tools/scripts/table.ts';
 import { commandsIn } from '../documentation/advice.ts';
 import { commandLinesIn, documentedLines, pageAt } from '../documentation/command-lines.ts';

@@ -7,12 +7,12 @@ import type { OpenApiDocument, Operation } from '../../packages/api/src/server/o
 import { localApi } from '../../packages/api/test/fixtures.ts';
 import { ScriptedCluster } from '../../packages/api/test/scripted-cluster.ts';
 import { witnessStatus } from '../../packages/api/test/statuses.ts';
+import { GLOBAL_OPTIONS } from '../../packages/cli/src/arguments/command-line.ts';
 import type { OptionDescriptions } from '../../packages/cli/src/command.ts';
-import { GLOBAL_OPTIONS } from '../../packages/cli/src/command-line.ts';
 import { ENTRIES } from '../../packages/cli/src/command-table.ts';
 import { EXIT } from '../../packages/cli/src/exit-code.ts';
-import { CHECK_EXIT } from '../../packages/cli/src/monitoring-plugin.ts';
-import { PROTECTIONS } from '../../packages/cli/src/protection.ts';
+import { PROTECTIONS } from '../../packages/cli/src/host/protection.ts';
+import { CHECK_EXIT } from '../../packages/cli/src/terminal/monitoring-plugin.ts';
 import { TIMING_PROFILES } from '../../packages/config/src/model/timing-keys.ts';
 import type { SchemaNode } from '../../packages/config/src/schema/schema-vocabulary.ts';
 import { EVENT_KINDS } from '../../packages/contract/src/event-kinds.ts';

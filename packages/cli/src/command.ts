@@ -2,7 +2,7 @@
 import type { ApiClient } from '@nyx/api/client';
 import type { RingClient, RingStatus } from '@nyx/membership/client';
 import type { ExitCode } from './exit-code.ts';
-import type { Terminal } from './terminal.ts';
+import type { Terminal } from './terminal/terminal.ts';
 
 interface OptionDescription {
   /** Placeholder for the value in the help, such as `FILE`. An option without a value is a flag. */

@@ -4,7 +4,6 @@
  * scripts rely on.
  */
 import { errorMessage, keepCommandMarks, marked, withoutCredentials } from '@nyx/foundation';
-import type { Command, CommandContext, GivenOptions } from './command.ts';
 import {
   argumentRange,
   commandStart,
@@ -12,19 +11,20 @@ import {
   GLOBAL_OPTIONS,
   helpTopic,
   splitCommandLine,
-} from './command-line.ts';
+} from './arguments/command-line.ts';
+import { refuseCredentials } from './arguments/credential-argument.ts';
+import { UsageError } from './arguments/usage-error.ts';
+import type { Command, CommandContext, GivenOptions } from './command.ts';
 import { groupEntries } from './command-table.ts';
-import { refuseCredentials } from './credential-argument.ts';
 import { EXIT, type ExitCode, exitCodeOf } from './exit-code.ts';
-import { withInterrupts } from './interrupts.ts';
-import { reportCheck } from './monitoring-plugin.ts';
-import { commandOutput, type ResultPrinter, showVerbatim } from './output.ts';
-import { processTerminal, type Terminal } from './terminal.ts';
-import { UsageError } from './usage-error.ts';
+import { withInterrupts } from './terminal/interrupts.ts';
+import { reportCheck } from './terminal/monitoring-plugin.ts';
+import { commandOutput, type ResultPrinter, showVerbatim } from './terminal/output.ts';
+import { processTerminal, type Terminal } from './terminal/terminal.ts';
 
 /** Shows the help for the command or the group that `topic` names, or else the list of commands. */
 async function showHelp(output: ResultPrinter, topic: readonly string[]): Promise<ExitCode> {
-  const { commandHelp, fullHelp, nounHelp, shortHelp } = await import('./help.ts');
+  const { commandHelp, fullHelp, nounHelp, shortHelp } = await import('./arguments/help.ts');
   const { terminal } = output;
   const show = (lines: readonly string[]): ExitCode => showVerbatim(output, { help: lines.join('\n') }, lines);
   const [noun = '', verb = '--help'] = topic.slice(commandStart(topic));
@@ -47,7 +47,7 @@ async function buildContext(
   options: GivenOptions,
   signal: AbortSignal,
 ): Promise<CommandContext> {
-  const { connectionOf } = await import('./connection.ts');
+  const { connectionOf } = await import('./connection/connection.ts');
   const connection = connectionOf(options, terminal);
   return {
     terminal,
@@ -56,7 +56,7 @@ async function buildContext(
     ...connection,
     signal,
     async completions(words) {
-      const { completions } = await import('./completion.ts');
+      const { completions } = await import('./arguments/completion.ts');
       return completions(words, connection.promptApi);
     },
   };

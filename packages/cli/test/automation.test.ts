@@ -9,7 +9,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFailed, vi } from 'vit
 import { createCertificate } from '../../api/test/openssl.ts';
 import { document } from '../../crm/test/core/two-nodes.ts';
 import { ManagerBed, reached } from '../../crm/test/io/managers-on-rings.ts';
-import { findCommand } from '../src/command-line.ts';
+import { findCommand } from '../src/arguments/command-line.ts';
 import { ENTRIES } from '../src/command-table.ts';
 import { nyxctlBed, runHere } from './nyxctl-bed.ts';
 

@@ -1,7 +1,7 @@
 /** Tests `outages`, and the filters that it shares with `events`. */
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { outageTable } from '../src/screens/outage-lines.ts';
-import { plainStyles } from '../src/terminal.ts';
+import { plainStyles } from '../src/terminal/terminal.ts';
 import { nyxctlBed } from './nyxctl-bed.ts';
 
 const bed = nyxctlBed();

@@ -3,9 +3,9 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { compareFailures, importCluster } from '@nyx/import';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { crmSimulate, type SimulatorOptions } from '../src/crm-simulate.ts';
+import { crmSimulate, type SimulatorOptions } from '../src/pacemaker/crm-simulate.ts';
 import { shortImportLines } from '../src/screens/import-lines.ts';
-import { plainStyles } from '../src/terminal.ts';
+import { plainStyles } from '../src/terminal/terminal.ts';
 import { type NyxctlBed, nyxctlBed } from './nyxctl-bed.ts';
 
 const COROSYNC = readFileSync(join(import.meta.dirname, 'import', 'corosync.conf'), 'utf8');

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { filesOf, NOW_MS, primitive } from '../../import/test/old-cluster.ts';
 import { shortImportLines } from '../src/screens/import-lines.ts';
 import { foldMessage } from '../src/screens/text.ts';
-import { plainStyles } from '../src/terminal.ts';
+import { plainStyles } from '../src/terminal/terminal.ts';
 
 const RESOURCES = `<master id="all">${primitive('disk', 'ocf:linbit:drbd', { drbd_resource: 'r0' })}</master>
   <group id="site">${primitive('nfs', 'ocf:heartbeat:nfsserver', { nfs_shared_infodir: '/srv/nfs' })}

@@ -6,7 +6,7 @@ const FINISHED = 42;
 /** After the abort, the work writes to its closed output, and outlasts the time that an ordinary command gets. */
 const PROGRAM = `
 import { setTimeout as delay } from 'node:timers/promises';
-import { withInterrupts, withoutSuddenExit } from '${new URL('../src/interrupts.ts', import.meta.url)}';
+import { withInterrupts, withoutSuddenExit } from '${new URL('../src/terminal/interrupts.ts', import.meta.url)}';
 process.exitCode = await withInterrupts((signal) => withoutSuddenExit(async () => {
   process.stdout.write('begun');
   while (!signal.aborted) await delay(10);

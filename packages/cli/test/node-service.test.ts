@@ -3,7 +3,7 @@
 import { createApiClient } from '@nyx/api/client';
 import { NyxError } from '@nyx/foundation';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { untilStatus } from '../src/node-service.ts';
+import { untilStatus } from '../src/host/node-service.ts';
 import { nyxctlBed } from './nyxctl-bed.ts';
 
 it('keeps polling after a request has timed out', async () => {

@@ -13,7 +13,7 @@ import { type StartApiOptions, type StartedApi, startApi } from '@nyx/api';
 import { CERTIFICATE_SOURCE, noRegistry, ScriptedCluster, scriptedEquipment, TEST_LISTENER } from '@nyx/api/testing';
 import { shellWord, silentLog, withoutCommandMarks } from '@nyx/foundation';
 import { nyxctl } from '../src/nyxctl.ts';
-import { plainStyles } from '../src/terminal.ts';
+import { plainStyles } from '../src/terminal/terminal.ts';
 
 // Screens show local time, so fix the time zone to keep the golden files stable.
 process.env.TZ = 'UTC';

@@ -7,7 +7,7 @@ import { type RunningRing, startRing, TIMING_PROFILES } from '@nyx/membership';
 import { connectRing, type RingStatus } from '@nyx/membership/client';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { shortStatusScreen, statusScreen } from '../src/screens/status-screen.ts';
-import { plainStyles } from '../src/terminal.ts';
+import { plainStyles } from '../src/terminal/terminal.ts';
 import { type NyxctlBed, nyxctlBed, timeless } from './nyxctl-bed.ts';
 
 const WIDE = { columns: 200, styles: plainStyles };

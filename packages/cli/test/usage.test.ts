@@ -1,7 +1,7 @@
 /** Tests the help of every command and the messages for invalid command lines. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { argumentRange } from '../src/command-line.ts';
+import { argumentRange } from '../src/arguments/command-line.ts';
 import { ENTRIES } from '../src/command-table.ts';
 import { nyxctlBed, runHere } from './nyxctl-bed.ts';
 

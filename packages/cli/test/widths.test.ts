@@ -4,15 +4,15 @@ import { stripVTControlCharacters } from 'node:util';
 import { ScriptedCluster, statuses } from '@nyx/api/testing';
 import { inSteps, marked, withoutCommandMarks } from '@nyx/foundation';
 import { expect, it } from 'vitest';
+import { commandHelp, fullHelp, shortHelp } from '../src/arguments/help.ts';
 import { ENTRIES } from '../src/command-table.ts';
-import { commandHelp, fullHelp, shortHelp } from '../src/help.ts';
 import { eventLines } from '../src/screens/event-lines.ts';
 import { whatIfLines, whyLines, whyNotLines } from '../src/screens/reason-lines.ts';
 import type { ScreenOptions } from '../src/screens/screen-options.ts';
 import { statusScreen } from '../src/screens/status-screen.ts';
 import { formatTable } from '../src/screens/table.ts';
 import { stepLines } from '../src/screens/verdict-lines.ts';
-import { plainStyles, stylesFor } from '../src/terminal.ts';
+import { plainStyles, stylesFor } from '../src/terminal/terminal.ts';
 
 const WIDTHS = Array.from({ length: 81 }, (_, more) => 40 + more);
 

@@ -2,8 +2,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { readCredentials } from '../src/changes/witness-credentials.ts';
 import { EXIT } from '../src/exit-code.ts';
-import { readCredentials } from '../src/witness-credentials.ts';
 import { type NyxctlBed, nyxctlBed } from './nyxctl-bed.ts';
 
 const DOCUMENT = `cluster: nyx

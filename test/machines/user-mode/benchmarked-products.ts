@@ -3,8 +3,8 @@
  * product's default timing. Only the operations' timeouts and intervals are longer, because a guest is slow.
  */
 import { stringify } from 'yaml';
-import { newPlacement } from '../../../packages/cli/src/replica-placement.ts';
-import { resourceText } from '../../../packages/cli/src/replicated-disk.ts';
+import { newPlacement } from '../../../packages/cli/src/drbd/replica-placement.ts';
+import { resourceText } from '../../../packages/cli/src/drbd/replicated-disk.ts';
 import { isServing } from '../../../tools/lab/cluster-session.ts';
 import { cibWith, corosyncConf, fenceDevice, notOnItself, parametersOf } from '../../../tools/lab/pacemaker.ts';
 import { ipmiParametersOf, SERVICE_ADDRESS } from '../../../tools/lab/topology.ts';

@@ -2,10 +2,10 @@
 import type { CommandAnswer } from '@nyx/api/client';
 import type { HealthProblem } from '@nyx/contract';
 import { printable } from '@nyx/foundation';
+import { UsageError } from '../arguments/usage-error.ts';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { alignColumns } from '../screens/table.ts';
-import { UsageError } from '../usage-error.ts';
 
 const OPTIONS = {
   reason: { value: 'TEXT', help: 'Reason to show in the status and to record in the event log' },

@@ -1,13 +1,13 @@
 /** `adopt`: hands the resources from Pacemaker on the same hosts to Nyx, or back, without stopping any of them. */
 import { marked } from '@nyx/foundation';
-import { TIMEOUT_DEFAULT_MS } from '../change.ts';
+import { durationOption } from '../arguments/duration-option.ts';
+import { UsageError } from '../arguments/usage-error.ts';
+import { TIMEOUT_DEFAULT_MS } from '../changes/change.ts';
 import type { Command } from '../command.ts';
-import { YES } from '../confirmation.ts';
-import { durationOption } from '../duration-option.ts';
 import { giveBack } from '../handover/give-back.ts';
 import { exclusively, refuseFor } from '../handover/handover.ts';
 import { takeOver } from '../handover/take-over.ts';
-import { UsageError } from '../usage-error.ts';
+import { YES } from '../terminal/confirmation.ts';
 
 export const adopt: Command = {
   argumentsUsage: '',

@@ -3,10 +3,10 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { CommandAnswer } from '@nyx/api/client';
 import { formatDuration, isNyxError, marked, NyxError, printable } from '@nyx/foundation';
+import { durationOption } from '../arguments/duration-option.ts';
+import { UsageError } from '../arguments/usage-error.ts';
 import type { Command, CommandContext } from '../command.ts';
-import { durationOption } from '../duration-option.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
-import { UsageError } from '../usage-error.ts';
 
 const WITHIN_DEFAULT_MS = 15_000;
 const ASK_AGAIN_MS = 1000;

@@ -1,12 +1,12 @@
 /** `audit`: prints the merged audit trail of all nodes. */
 import type { AuditQuery, AuditRecord } from '@nyx/contract';
 import { listed, printable } from '@nyx/foundation';
+import { timeOption } from '../arguments/time-of-text.ts';
+import { UsageError } from '../arguments/usage-error.ts';
 import type { Command, GivenOptions } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
 import { hangingText } from '../screens/text.ts';
-import type { Terminal } from '../terminal.ts';
-import { timeOption } from '../time-of-text.ts';
-import { UsageError } from '../usage-error.ts';
+import type { Terminal } from '../terminal/terminal.ts';
 
 function queryOf(options: GivenOptions): AuditQuery {
   const query: AuditQuery = {};

@@ -24,14 +24,15 @@ import {
   withoutPeriod,
 } from '@nyx/foundation';
 import { isOwnFile, replaceFile } from '@nyx/foundation/files';
-import { TIMEOUT_DEFAULT_MS } from '../change.ts';
+import { durationOption } from '../arguments/duration-option.ts';
+import { readInputFile } from '../arguments/input-file.ts';
+import { UsageError } from '../arguments/usage-error.ts';
+import { TIMEOUT_DEFAULT_MS } from '../changes/change.ts';
+import { confirmPrompt } from '../changes/draft.ts';
+import { hasRetiredKey, retiredKeysFile, retireKeys } from '../changes/key-retirement.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
-import { confirmPrompt } from '../draft.ts';
-import { durationOption } from '../duration-option.ts';
 import { EXIT } from '../exit-code.ts';
-import { readInputFile } from '../input-file.ts';
-import { hasRetiredKey, retiredKeysFile, retireKeys } from '../key-retirement.ts';
-import { audited } from '../local-audit.ts';
+import { audited } from '../host/local-audit.ts';
 import {
   CONFIGURATION_FILE,
   type FileToInstall,
@@ -42,11 +43,10 @@ import {
   readOwnSecret,
   STATE_DIRECTORY,
   secretFiles,
-} from '../node-files.ts';
-import { startOwnNode } from '../node-service.ts';
-import { noteMembership, ownConfiguration, refuseMember } from '../own-membership.ts';
-import { PREFLIGHT_DETAILS, PREFLIGHT_OPTIONS, requireReadyHost } from '../preflight.ts';
-import { UsageError } from '../usage-error.ts';
+} from '../host/node-files.ts';
+import { startOwnNode } from '../host/node-service.ts';
+import { noteMembership, ownConfiguration, refuseMember } from '../host/own-membership.ts';
+import { PREFLIGHT_DETAILS, PREFLIGHT_OPTIONS, requireReadyHost } from '../host/preflight.ts';
 
 const FORMAT = 'nyx-backup 1';
 /** The manager reads this file when it creates a cluster. */

@@ -1,10 +1,10 @@
 /** `certificate`: prints the cluster's CA certificate, and installs or removes a site certificate. */
 
 import { marked, NyxError } from '@nyx/foundation';
+import { readInputFile } from '../arguments/input-file.ts';
+import { UsageError } from '../arguments/usage-error.ts';
 import type { Command, GivenOptions } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
-import { readInputFile } from '../input-file.ts';
-import { UsageError } from '../usage-error.ts';
 import { noteMissingValue } from './secret.ts';
 
 const scopeOf = (options: GivenOptions) => (options.has('this-node') ? 'node' : 'cluster');

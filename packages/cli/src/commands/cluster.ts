@@ -6,15 +6,15 @@
  */
 import { BY_CONFIGURATION, type CommandOutcome, type ResourceStatus, type StatusView } from '@nyx/contract';
 import { listed, marked, NyxError } from '@nyx/foundation';
-import { printMoves, runChange, TIMEOUT_DEFAULT_MS, WAITING_OPTIONS } from '../change.ts';
+import { durationOption } from '../arguments/duration-option.ts';
+import { UsageError } from '../arguments/usage-error.ts';
+import { printMoves, runChange, TIMEOUT_DEFAULT_MS, WAITING_OPTIONS } from '../changes/change.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
-import { confirmAction, YES } from '../confirmation.ts';
-import { durationOption } from '../duration-option.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
-import { untilStatus } from '../node-service.ts';
-import { showResult } from '../output.ts';
-import { withProgress } from '../progress.ts';
-import { UsageError } from '../usage-error.ts';
+import { untilStatus } from '../host/node-service.ts';
+import { confirmAction, YES } from '../terminal/confirmation.ts';
+import { showResult } from '../terminal/output.ts';
+import { withProgress } from '../terminal/progress.ts';
 import { configuredStatus } from './listings.ts';
 
 const ALL = { all: { help: 'Required: the command applies to all nodes' } };

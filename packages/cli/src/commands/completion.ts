@@ -4,7 +4,7 @@
  */
 
 import type { Command } from '../command.ts';
-import { showVerbatim } from '../output.ts';
+import { showVerbatim } from '../terminal/output.ts';
 
 /**
  * Bash splits words at colons and equals signs, which occur in agent names and settings. The script therefore splits

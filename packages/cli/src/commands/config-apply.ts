@@ -5,12 +5,12 @@ import { splitVersionComment, withVersion } from '@nyx/config';
 import type { ConfigurationChange } from '@nyx/contract';
 import { rewriteConfigurationFile } from '@nyx/doctor/this-host';
 import { openForUpdate } from '@nyx/foundation/files';
+import { originOf, readInputFile } from '../arguments/input-file.ts';
+import { UsageError } from '../arguments/usage-error.ts';
+import { DRAFT_OPTIONS, exitCodeOfPlan, showPlan, submitDraft } from '../changes/draft.ts';
+import { withResolvedLinks } from '../changes/resolved-links.ts';
 import type { Command, CommandContext } from '../command.ts';
-import { CONFIGURATION_FILE } from '../configuration-file.ts';
-import { DRAFT_OPTIONS, exitCodeOfPlan, showPlan, submitDraft } from '../draft.ts';
-import { originOf, readInputFile } from '../input-file.ts';
-import { withResolvedLinks } from '../resolved-links.ts';
-import { UsageError } from '../usage-error.ts';
+import { CONFIGURATION_FILE } from '../connection/configuration-file.ts';
 
 async function changeIn(context: CommandContext, path: string, isApplied = false): Promise<ConfigurationChange> {
   const written = readInputFile(path);

@@ -1,14 +1,14 @@
 /** `config history`, `config diff` and `config rollback`: list, compare and roll back to previous configurations. */
 
 import { marked, printable } from '@nyx/foundation';
+import { UsageError } from '../arguments/usage-error.ts';
+import { DRAFT_OPTIONS, submitDraft } from '../changes/draft.ts';
 import type { Command } from '../command.ts';
-import { DRAFT_OPTIONS, submitDraft } from '../draft.ts';
 import { EXIT } from '../exit-code.ts';
 import { differenceLines } from '../screens/document-difference.ts';
 import { formatTable } from '../screens/table.ts';
 import { momentNear } from '../screens/text.ts';
-import { plainStyles } from '../terminal.ts';
-import { UsageError } from '../usage-error.ts';
+import { plainStyles } from '../terminal/terminal.ts';
 
 /** Parses a configuration version number. Throws a {@link UsageError} for invalid input. */
 export function versionIn(text: string): number {

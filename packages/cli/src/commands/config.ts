@@ -2,11 +2,11 @@ import { withVersion } from '@nyx/config';
 import type { ConfigurationCheck } from '@nyx/contract';
 import { isNyxError, marked, NyxError } from '@nyx/foundation';
 import { updateFile } from '@nyx/foundation/files';
+import { originOf, readInputFile } from '../arguments/input-file.ts';
+import { withResolvedLinks } from '../changes/resolved-links.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
-import { CONFIGURATION_FILE, MANAGER_SILENT } from '../configuration-file.ts';
+import { CONFIGURATION_FILE, MANAGER_SILENT } from '../connection/configuration-file.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
-import { originOf, readInputFile } from '../input-file.ts';
-import { withResolvedLinks } from '../resolved-links.ts';
 import { counted } from '../screens/text.ts';
 import { versionIn } from './config-history.ts';
 
@@ -72,7 +72,7 @@ async function checkBest(
   } catch (error) {
     if (context.isRemote || !isNyxError(error) || !MANAGER_SILENT.has(error.code)) throw error;
   }
-  const { checkOnHost } = await import('../host-inspection.ts');
+  const { checkOnHost } = await import('../host/host-inspection.ts');
   return { check: await checkOnHost(document, origin), leftOut: null, next: 'doctor' };
 }
 

@@ -2,8 +2,8 @@
 import type { StatusView } from '@nyx/contract';
 import { marked, NyxError } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
+import { restrictedHostOf } from '../connection/listener-address.ts';
 import { EXIT } from '../exit-code.ts';
-import { restrictedHostOf } from '../listener-address.ts';
 import { USER_DEFAULT } from './user.ts';
 
 /** Returns a running floating address that serves the console, as the host of a URL. Prefers one on this node. */

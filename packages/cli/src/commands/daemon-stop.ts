@@ -3,12 +3,12 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { CommandAnswer, Wait } from '@nyx/api/client';
 import type { StatusView } from '@nyx/contract';
 import { isNyxError, listedInFull, marked, NyxError } from '@nyx/foundation';
-import { CHANGE_OPTIONS, printMoves, STOP_SERVICES, TIMEOUT_DEFAULT_MS, waitOf } from '../change.ts';
+import { durationOption } from '../arguments/duration-option.ts';
+import { UsageError } from '../arguments/usage-error.ts';
+import { CHANGE_OPTIONS, printMoves, STOP_SERVICES, TIMEOUT_DEFAULT_MS, waitOf } from '../changes/change.ts';
 import type { Command, CommandContext } from '../command.ts';
-import { durationOption } from '../duration-option.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
-import { withProgress } from '../progress.ts';
-import { UsageError } from '../usage-error.ts';
+import { withProgress } from '../terminal/progress.ts';
 
 const POLL_MS = 200;
 

@@ -7,10 +7,10 @@
 import { existsSync } from 'node:fs';
 import type { Examination } from '@nyx/contract';
 import { isNyxError } from '@nyx/foundation';
+import { readInputFile } from '../arguments/input-file.ts';
 import type { Command, CommandContext } from '../command.ts';
-import { CONFIGURATION_FILE, MANAGER_SILENT } from '../configuration-file.ts';
+import { CONFIGURATION_FILE, MANAGER_SILENT } from '../connection/configuration-file.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
-import { readInputFile } from '../input-file.ts';
 import { examinationLines } from '../screens/examination-lines.ts';
 
 async function examine(context: CommandContext): Promise<Examination> {
@@ -27,7 +27,7 @@ async function examine(context: CommandContext): Promise<Examination> {
       `The manager is not responding, so only this host was checked, and no other node tested its connection to this host.${file}`,
     );
     terminal.note();
-    const { examineHost } = await import('../host-inspection.ts');
+    const { examineHost } = await import('../host/host-inspection.ts');
     return examineHost(isThere ? readInputFile(CONFIGURATION_FILE) : '', CONFIGURATION_FILE);
   }
 }

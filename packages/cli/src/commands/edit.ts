@@ -8,10 +8,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { NyxError } from '@nyx/foundation';
 import { createFile } from '@nyx/foundation/files';
+import { DRAFT_OPTIONS, previewUnlessBusy, submitDraft } from '../changes/draft.ts';
+import { withResolvedLinks } from '../changes/resolved-links.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
-import { DRAFT_OPTIONS, previewUnlessBusy, submitDraft } from '../draft.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
-import { withResolvedLinks } from '../resolved-links.ts';
 
 /**
  * Opens the file in the user's editor and waits for it to exit. Runs through a shell because `EDITOR` may contain

@@ -7,10 +7,10 @@ import { dataResources, readConfiguration, SETTINGS } from '@nyx/config';
 import { applyEntryChange, constraintWords, type Noun, originOfChange } from '@nyx/config/editing';
 import type { EntryChange, NamedEntryChange } from '@nyx/contract';
 import { marked, printable } from '@nyx/foundation';
+import { UsageError } from '../arguments/usage-error.ts';
+import { confirmPrompt, DRAFT_OPTIONS, submitDraft } from '../changes/draft.ts';
 import type { Command, CommandContext, GivenOptions, OptionDescriptions } from '../command.ts';
-import { confirmPrompt, DRAFT_OPTIONS, submitDraft } from '../draft.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
-import { UsageError } from '../usage-error.ts';
 import { attemptLines } from './equipment.ts';
 
 /** True for a new fence device, a new resource without data, and a client probe. `edited` is the changed document. */

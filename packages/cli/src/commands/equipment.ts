@@ -6,8 +6,8 @@ import type { TestReport } from '@nyx/contract';
 import { marked, printable, printableMessage } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
-import { showResult } from '../output.ts';
 import { formatTable } from '../screens/table.ts';
+import { showResult } from '../terminal/output.ts';
 
 /** Returns one line for each attempt of a test. */
 export const attemptLines = ({ attempts }: TestReport): readonly string[] =>

@@ -2,9 +2,9 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { EventFilter, JournalEntry } from '@nyx/contract';
 import { isNyxError, printableMessage } from '@nyx/foundation';
+import { HISTORY_OPTIONS, historyFilter } from '../arguments/history-options.ts';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
-import { HISTORY_OPTIONS, historyFilter } from '../history-options.ts';
 import { eventLines } from '../screens/event-lines.ts';
 import { localDate } from '../screens/text.ts';
 

@@ -13,13 +13,13 @@ import {
   serviceResponds,
   watchService,
 } from '@nyx/foundation/service';
-import { exitCodeOfOutcome, printMoves } from '../change.ts';
+import { durationOption } from '../arguments/duration-option.ts';
+import { UsageError } from '../arguments/usage-error.ts';
+import { exitCodeOfOutcome, printMoves } from '../changes/change.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
-import { confirmAction, YES } from '../confirmation.ts';
-import { durationOption } from '../duration-option.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
-import { withProgress } from '../progress.ts';
-import { UsageError } from '../usage-error.ts';
+import { confirmAction, YES } from '../terminal/confirmation.ts';
+import { withProgress } from '../terminal/progress.ts';
 import { powerLevelsOf } from './fence-measure.ts';
 
 /** The default timeout of a failover test. The failover takes seconds, but the fenced host can take minutes to boot. */

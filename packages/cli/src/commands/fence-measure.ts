@@ -4,10 +4,10 @@
  */
 import type { ApiClient } from '@nyx/api/client';
 import { describeDuration, listedInFull, marked, NyxError } from '@nyx/foundation';
+import { durationOption } from '../arguments/duration-option.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
-import { confirmAction, YES } from '../confirmation.ts';
-import { durationOption } from '../duration-option.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
+import { confirmAction, YES } from '../terminal/confirmation.ts';
 
 /** The host can take minutes to boot. */
 const TIMEOUT_MS = 600_000;

@@ -1,8 +1,8 @@
 /** `node fence` and `node power-on`. Fencing interrupts services, so its node name must be given twice. */
 import { marked, NyxError } from '@nyx/foundation';
-import { CHANGE_OPTIONS, runChange } from '../change.ts';
+import { UsageError } from '../arguments/usage-error.ts';
+import { CHANGE_OPTIONS, runChange } from '../changes/change.ts';
 import type { Command } from '../command.ts';
-import { UsageError } from '../usage-error.ts';
 
 export const fence: Command = {
   argumentsUsage: 'NODE --confirm=NODE',

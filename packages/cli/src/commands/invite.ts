@@ -2,11 +2,11 @@
 import { isIPv6 } from 'node:net';
 import { hostname } from 'node:os';
 import { hasCredential, listed, marked } from '@nyx/foundation';
+import { nameOrValue } from '../arguments/credential-argument.ts';
 import type { Command, CommandContext } from '../command.ts';
-import { nameOrValue } from '../credential-argument.ts';
+import { restrictedHostOf } from '../connection/listener-address.ts';
 import { EXIT } from '../exit-code.ts';
-import { hostInterfaces } from '../host-interfaces.ts';
-import { restrictedHostOf } from '../listener-address.ts';
+import { hostInterfaces } from '../host/host-interfaces.ts';
 import { formatTable } from '../screens/table.ts';
 
 const timeOf = (at: string): string => new Date(at).toTimeString().slice(0, 5);

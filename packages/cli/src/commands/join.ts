@@ -6,13 +6,14 @@ import type { LinkCandidate } from '@nyx/config/joining';
 import type { NodeFiles, NodeStatus, StatusView } from '@nyx/contract';
 import { kindOfProblem } from '@nyx/contract/problem-kinds';
 import { isNyxError, listed, marked, NyxError, type NyxErrorCode, withoutPeriod } from '@nyx/foundation';
-import { TIMEOUT_DEFAULT_MS } from '../change.ts';
+import { durationOption } from '../arguments/duration-option.ts';
+import { UsageError } from '../arguments/usage-error.ts';
+import { TIMEOUT_DEFAULT_MS } from '../changes/change.ts';
+import { retiredKeysFile, retireKeys } from '../changes/key-retirement.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
-import { durationOption } from '../duration-option.ts';
 import { EXIT } from '../exit-code.ts';
-import { retiredKeysFile, retireKeys } from '../key-retirement.ts';
-import { CONFIGURATION_FILE, installFiles, ownDocument, RESET_NODE_COMMAND, secretFiles } from '../node-files.ts';
-import { startOwnNode } from '../node-service.ts';
+import { CONFIGURATION_FILE, installFiles, ownDocument, RESET_NODE_COMMAND, secretFiles } from '../host/node-files.ts';
+import { startOwnNode } from '../host/node-service.ts';
 import {
   memberError,
   memberSentence,
@@ -20,11 +21,10 @@ import {
   ownConfiguration,
   ownPorts,
   refuseMember,
-} from '../own-membership.ts';
-import { OWN_NODE_OPTIONS, ownName, ownNetworks, printLinks } from '../own-node.ts';
-import { PREFLIGHT_DETAILS, PREFLIGHT_OPTIONS, requireReadyHost } from '../preflight.ts';
+} from '../host/own-membership.ts';
+import { OWN_NODE_OPTIONS, ownName, ownNetworks, printLinks } from '../host/own-node.ts';
+import { PREFLIGHT_DETAILS, PREFLIGHT_OPTIONS, requireReadyHost } from '../host/preflight.ts';
 import { counted } from '../screens/text.ts';
-import { UsageError } from '../usage-error.ts';
 
 function urlOf(address: string): string {
   const url = `https://${isIPv6(address) ? `[${address}]` : address}`;

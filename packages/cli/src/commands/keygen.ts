@@ -4,11 +4,11 @@ import { dirname, resolve } from 'node:path';
 import { marked, NyxError } from '@nyx/foundation';
 import { createDirectories, createFile, replaceFile } from '@nyx/foundation/files';
 import { formatKeyFile, generateKey, readKeyFile } from '@nyx/membership/key-file';
+import { UsageError } from '../arguments/usage-error.ts';
 import type { Command } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
-import { hasClusterState, KEY_FILE } from '../node-files.ts';
-import { memberError, memberSentence, noteMembership, ownConfiguration } from '../own-membership.ts';
-import { UsageError } from '../usage-error.ts';
+import { hasClusterState, KEY_FILE } from '../host/node-files.ts';
+import { memberError, memberSentence, noteMembership, ownConfiguration } from '../host/own-membership.ts';
 
 const ROTATION_ADVICE = marked`To replace the key on all nodes, run: [[nyxctl key rotate]]`;
 

@@ -1,11 +1,11 @@
 /** `logs`: prints the agent log of a resource, merged from all nodes. */
 import type { ResourceLogListing, ResourceLogQuery } from '@nyx/contract';
 import { listed, printable } from '@nyx/foundation';
+import { timeOption } from '../arguments/time-of-text.ts';
+import { UsageError } from '../arguments/usage-error.ts';
 import type { Command, GivenOptions } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
-import type { Terminal } from '../terminal.ts';
-import { timeOption } from '../time-of-text.ts';
-import { UsageError } from '../usage-error.ts';
+import type { Terminal } from '../terminal/terminal.ts';
 
 function queryOf(options: GivenOptions): ResourceLogQuery {
   const [node, lines, sinceMs] = [options.value('node'), options.value('lines'), timeOption(options, 'since')];

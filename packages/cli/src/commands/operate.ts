@@ -7,10 +7,10 @@
 import type { ExpectedVotesReport, RingOperations, RingReport } from '@nyx/contract';
 import { isNyxError, marked } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
+import { UsageError } from '../arguments/usage-error.ts';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
-import { audited } from '../local-audit.ts';
-import { UsageError } from '../usage-error.ts';
+import { audited } from '../host/local-audit.ts';
 
 type Operations = Pick<RingOperations, 'rotateKey' | 'reload' | 'expectVotes'>;
 

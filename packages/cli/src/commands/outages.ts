@@ -1,10 +1,10 @@
 /** `outages`: lists the incidents in which a service was down, or shows one of them. */
 import { marked } from '@nyx/foundation';
+import { HISTORY_OPTIONS, historyFilter } from '../arguments/history-options.ts';
+import { UsageError } from '../arguments/usage-error.ts';
 import type { Command } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
-import { HISTORY_OPTIONS, historyFilter } from '../history-options.ts';
 import { incidentLines, outageTable } from '../screens/outage-lines.ts';
-import { UsageError } from '../usage-error.ts';
 
 export const outagesCommand: Command = {
   argumentsUsage: '[ID]',

@@ -1,8 +1,8 @@
 /** `stop`, `start`, `restart` and `maintenance`: operator overrides that stop resources or suspend their management. */
 import { marked, nearestWord } from '@nyx/foundation';
-import { CHANGE_OPTIONS, runChange } from '../change.ts';
+import { UsageError } from '../arguments/usage-error.ts';
+import { CHANGE_OPTIONS, runChange } from '../changes/change.ts';
 import type { Command, CommandContext } from '../command.ts';
-import { UsageError } from '../usage-error.ts';
 
 type Verb = 'stop' | 'start' | 'restart';
 

@@ -6,13 +6,13 @@
 import { isPromotable, readConfiguration, replicatedDisks } from '@nyx/config';
 import type { Recovery, StatusView } from '@nyx/contract';
 import { listedInFull, marked, NyxError, printable, printableMessage } from '@nyx/foundation';
-import { CHANGE_OPTIONS, runChange, TIMEOUT_DEFAULT_MS, waitOf } from '../change.ts';
+import { UsageError } from '../arguments/usage-error.ts';
+import { CHANGE_OPTIONS, runChange, TIMEOUT_DEFAULT_MS, waitOf } from '../changes/change.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
-import { confirmAction, YES } from '../confirmation.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
-import { showResult } from '../output.ts';
 import { recoveryLines } from '../screens/recovery-screen.ts';
-import { UsageError } from '../usage-error.ts';
+import { confirmAction, YES } from '../terminal/confirmation.ts';
+import { showResult } from '../terminal/output.ts';
 
 const namesIn = (list: string | null): string[] => (list ?? '').split(',').filter((name) => name !== '');
 

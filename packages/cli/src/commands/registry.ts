@@ -6,11 +6,11 @@ import {
   type RegistryEntry,
   type RegistryValue,
 } from '@nyx/membership/client';
+import { UsageError } from '../arguments/usage-error.ts';
 import type { Command } from '../command.ts';
+import { watchUntilAborted, withRegistry } from '../connection/registry-access.ts';
 import { EXIT } from '../exit-code.ts';
-import { showVerbatim } from '../output.ts';
-import { watchUntilAborted, withRegistry } from '../registry-access.ts';
-import { UsageError } from '../usage-error.ts';
+import { showVerbatim } from '../terminal/output.ts';
 
 const valueText = ({ value }: RegistryValue): string => printable(String(value));
 const typedText = (value: RegistryValue): string => `(${value.type}) = ${valueText(value)}`;

@@ -5,11 +5,11 @@ import { editDocument, readValue } from '@nyx/config';
 import { constraintsAbout, constraintWords, entriesIn, entryNames, removal, unknownEntry } from '@nyx/config/editing';
 import type { NodeStatus } from '@nyx/contract';
 import { marked, NyxError } from '@nyx/foundation';
-import { waitOf } from '../change.ts';
+import { waitOf } from '../changes/change.ts';
+import { confirmPrompt, DRAFT_OPTIONS, submitDraft } from '../changes/draft.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
-import { confirmPrompt, DRAFT_OPTIONS, submitDraft } from '../draft.ts';
 import { EXIT } from '../exit-code.ts';
-import { RESET_NODE_COMMAND } from '../node-files.ts';
+import { RESET_NODE_COMMAND } from '../host/node-files.ts';
 
 /** Node states in which the node is known to run no resources. */
 const GONE: ReadonlySet<NodeStatus['state']> = new Set(['left', 'fenced', 'never-seen']);

@@ -14,14 +14,14 @@ import { type DocumentEdit, editDocument, placedPrimitives, readConfiguration, r
 import type { StatusView } from '@nyx/contract';
 import { assert, marked, NyxError, withoutDrbdSecret } from '@nyx/foundation';
 import { createDirectories, replaceFile } from '@nyx/foundation/files';
+import { UsageError } from '../arguments/usage-error.ts';
+import { DRAFT_OPTIONS, submitDraft } from '../changes/draft.ts';
 import type { Command } from '../command.ts';
-import { DRAFT_OPTIONS, submitDraft } from '../draft.ts';
+import { isPeerBetter } from '../drbd/initializing-node.ts';
+import { type DiskHost, prepareReplica } from '../drbd/replicated-disk.ts';
+import { replicationSecret } from '../drbd/replication-secret.ts';
+import { deviceOf, stableDiskName } from '../drbd/stable-disk-name.ts';
 import { EXIT } from '../exit-code.ts';
-import { isPeerBetter } from '../initializing-node.ts';
-import { type DiskHost, prepareReplica } from '../replicated-disk.ts';
-import { replicationSecret } from '../replication-secret.ts';
-import { deviceOf, stableDiskName } from '../stable-disk-name.ts';
-import { UsageError } from '../usage-error.ts';
 
 const RESOURCES = '/etc/drbd.d';
 const SUFFIX = '.res';

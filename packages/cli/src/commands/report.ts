@@ -20,16 +20,16 @@ import {
   requestParts,
   type TimeRange,
 } from '@nyx/report';
+import { durationOption } from '../arguments/duration-option.ts';
+import { timeOption } from '../arguments/time-of-text.ts';
+import { UsageError } from '../arguments/usage-error.ts';
 import type { Command, GivenOptions } from '../command.ts';
-import { durationOption } from '../duration-option.ts';
 import { EXIT } from '../exit-code.ts';
-import { examineHost } from '../host-inspection.ts';
-import { CONFIGURATION_FILE, ownDocument, STATE_DIRECTORY } from '../node-files.ts';
+import { examineHost } from '../host/host-inspection.ts';
+import { CONFIGURATION_FILE, ownDocument, STATE_DIRECTORY } from '../host/node-files.ts';
 import { examinationLines } from '../screens/examination-lines.ts';
 import { statusScreen } from '../screens/status-screen.ts';
-import { plainStyles } from '../terminal.ts';
-import { timeOption } from '../time-of-text.ts';
-import { UsageError } from '../usage-error.ts';
+import { plainStyles } from '../terminal/terminal.ts';
 
 const RANGE_DEFAULT_MS = 24 * 3_600_000;
 const TIMEOUT_DEFAULT_MS = 120_000;

@@ -1,6 +1,6 @@
 /** `move` and `cleanup`: move a resource to another node, and clear recorded failures. */
 import { capitalized, isNyxError, printableMessage, withPeriod } from '@nyx/foundation';
-import { CHANGE_OPTIONS, runChange } from '../change.ts';
+import { CHANGE_OPTIONS, runChange } from '../changes/change.ts';
 import type { Command } from '../command.ts';
 
 export const move: Command = {

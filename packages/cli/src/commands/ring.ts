@@ -8,12 +8,12 @@ import { type RingReading, ringReading } from '@nyx/contract/ring-reading';
 import { describeDuration, describeRoundTrip, listedInFull, printable } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
 import type { Command, CommandContext } from '../command.ts';
+import { watchUntilAborted } from '../connection/registry-access.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
-import { showResult } from '../output.ts';
-import { watchUntilAborted } from '../registry-access.ts';
 import { onScreen, paint } from '../screens/repaint.ts';
 import { formatTable } from '../screens/table.ts';
 import { hangingText } from '../screens/text.ts';
+import { showResult } from '../terminal/output.ts';
 
 const LABEL_WIDTH = 11;
 

@@ -1,9 +1,9 @@
 /** `secret set`, `secret list` and `secret remove`: manage the passwords that the configuration refers to by name. */
 import { isIdentifier, listedInFull, printable, printableMessage } from '@nyx/foundation';
+import { UsageError } from '../arguments/usage-error.ts';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
 import { formatTable } from '../screens/table.ts';
-import { UsageError } from '../usage-error.ts';
 
 /** Names the nodes that have not confirmed a new value, because it exists only on the others until they return. */
 export function noteMissingValue({ terminal }: CommandContext, missingOn: readonly string[]): void {

@@ -5,16 +5,16 @@ import { initialDocument, TIMING_PROFILES } from '@nyx/config/joining';
 import { isVirtualMachine } from '@nyx/doctor/this-host';
 import { isIdentifier, listed, marked, NyxError } from '@nyx/foundation';
 import { formatKeyFile, generateKey } from '@nyx/membership/key-file';
-import { TIMEOUT_DEFAULT_MS } from '../change.ts';
+import { durationOption } from '../arguments/duration-option.ts';
+import { UsageError } from '../arguments/usage-error.ts';
+import { TIMEOUT_DEFAULT_MS } from '../changes/change.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
-import { durationOption } from '../duration-option.ts';
 import { EXIT } from '../exit-code.ts';
-import { CONFIGURATION_FILE, installFiles, KEY_FILE, ownDocument } from '../node-files.ts';
-import { startOwnNode } from '../node-service.ts';
-import { noteMembership, ownConfiguration, refuseMember } from '../own-membership.ts';
-import { OWN_NODE_OPTIONS, ownName, ownNetworks, printLinks, printUnusedInterfaces } from '../own-node.ts';
-import { chooseProtection, PROTECTION_OPTION, PROTECTIONS } from '../protection.ts';
-import { UsageError } from '../usage-error.ts';
+import { CONFIGURATION_FILE, installFiles, KEY_FILE, ownDocument } from '../host/node-files.ts';
+import { startOwnNode } from '../host/node-service.ts';
+import { noteMembership, ownConfiguration, refuseMember } from '../host/own-membership.ts';
+import { OWN_NODE_OPTIONS, ownName, ownNetworks, printLinks, printUnusedInterfaces } from '../host/own-node.ts';
+import { chooseProtection, PROTECTION_OPTION, PROTECTIONS } from '../host/protection.ts';
 
 const CLUSTER_DEFAULT = 'nyx';
 const OTHER_LINKS =

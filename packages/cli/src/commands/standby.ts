@@ -1,6 +1,6 @@
-import { CHANGE_OPTIONS, runChange, STOP_SERVICES } from '../change.ts';
+import { UsageError } from '../arguments/usage-error.ts';
+import { CHANGE_OPTIONS, runChange, STOP_SERVICES } from '../changes/change.ts';
 import type { Command, GivenOptions } from '../command.ts';
-import { UsageError } from '../usage-error.ts';
 
 /** Returns the nodes named on the command line, or `'all'` for `--all`. */
 function namedNodes(words: string, given: readonly string[], options: GivenOptions): readonly string[] | 'all' {

@@ -6,15 +6,15 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { StatusView } from '@nyx/contract';
 import { isNyxError } from '@nyx/foundation';
+import { UsageError } from '../arguments/usage-error.ts';
 import type { Command, CommandContext } from '../command.ts';
+import { statusOfRing } from '../connection/ring-fallback.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
-import { reportCheck } from '../monitoring-plugin.ts';
-import { statusOfRing } from '../ring-fallback.ts';
 import { onScreen, paint, rowsOf } from '../screens/repaint.ts';
 import { shortStatusScreen, statusFooter, statusScreen } from '../screens/status-screen.ts';
 import { heightOf } from '../screens/text.ts';
 import { verdictSummary } from '../screens/verdict-lines.ts';
-import { UsageError } from '../usage-error.ts';
+import { reportCheck } from '../terminal/monitoring-plugin.ts';
 
 /**
  * Returns the status from the manager, or from the ring process if the manager is down. If neither responds, waits for a

@@ -2,10 +2,10 @@
 
 import type { TokenSummary } from '@nyx/api/client';
 import { hasCredential, marked } from '@nyx/foundation';
+import { nameOrValue } from '../arguments/credential-argument.ts';
+import { roleOption } from '../arguments/role-option.ts';
 import type { Command, CommandContext } from '../command.ts';
-import { nameOrValue } from '../credential-argument.ts';
 import { EXIT } from '../exit-code.ts';
-import { roleOption } from '../role-option.ts';
 import { formatTable } from '../screens/table.ts';
 
 const expiryOf = (expires: string | null): string =>

@@ -2,12 +2,12 @@
 import { type ApiClient, type CommandAnswer, PASSWORD_LENGTH_MIN } from '@nyx/api/client';
 import type { UserRole } from '@nyx/contract';
 import { marked, NyxError, printableMessage } from '@nyx/foundation';
+import { parseRole, roleOption } from '../arguments/role-option.ts';
+import { UsageError } from '../arguments/usage-error.ts';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
-import { parseRole, roleOption } from '../role-option.ts';
 import { formatTable } from '../screens/table.ts';
-import type { Terminal } from '../terminal.ts';
-import { UsageError } from '../usage-error.ts';
+import type { Terminal } from '../terminal/terminal.ts';
 
 /** The default user name, familiar to Pacemaker and pcs administrators. */
 export const USER_DEFAULT = 'hacluster';

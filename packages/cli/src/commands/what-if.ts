@@ -4,13 +4,13 @@
  */
 import type { SimulationRequest } from '@nyx/contract';
 import type { ClusterModel } from '@nyx/scheduler';
+import { UsageError } from '../arguments/usage-error.ts';
 import type { Command, CommandContext, GivenOptions, OptionDescriptions } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
-import { showResult } from '../output.ts';
-import { FILE_HELP, FILE_OPTIONS, modelOfFile, momentOption } from '../planned-model.ts';
+import { FILE_HELP, FILE_OPTIONS, modelOfFile, momentOption } from '../pacemaker/planned-model.ts';
 import { whatIfLines } from '../screens/reason-lines.ts';
 import { assumptionLines, graphDot, simulationLines } from '../screens/simulation-lines.ts';
-import { UsageError } from '../usage-error.ts';
+import { showResult } from '../terminal/output.ts';
 
 /** Each of these options selects the detailed answer. */
 const TRANSITION_OPTIONS: OptionDescriptions = {

@@ -4,11 +4,11 @@
  */
 import { arrivalsOf } from '@nyx/api/client';
 import type { ResourceArrival, WhyAnswer, WhyNotAnswer } from '@nyx/contract';
+import { UsageError } from '../arguments/usage-error.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
-import { showResult } from '../output.ts';
-import { FILE_HELP, FILE_OPTIONS, modelOfFile } from '../planned-model.ts';
+import { FILE_HELP, FILE_OPTIONS, modelOfFile } from '../pacemaker/planned-model.ts';
 import { arrivalLines, whyLines, whyNotLines } from '../screens/reason-lines.ts';
-import { UsageError } from '../usage-error.ts';
+import { showResult } from '../terminal/output.ts';
 
 /** Returns the file options that were given, to repeat them in suggested commands. */
 const filesGiven = (options: GivenOptions): string =>

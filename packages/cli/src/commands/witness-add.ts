@@ -12,14 +12,14 @@ import {
   witnessSections,
 } from '@nyx/config';
 import { outageCost, prepareWitness } from '@nyx/doctor';
+import { durationOption } from '../arguments/duration-option.ts';
+import { UsageError } from '../arguments/usage-error.ts';
+import { changeWitness, parsedConfiguration, WITNESS_OPTIONS, witnessRemoval } from '../changes/witness-change.ts';
+import { readCredentials } from '../changes/witness-credentials.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
-import { durationOption } from '../duration-option.ts';
-import { audited } from '../local-audit.ts';
-import { WATCHDOG_LIMITS, WITNESS_PRICE } from '../protection.ts';
+import { audited } from '../host/local-audit.ts';
+import { WATCHDOG_LIMITS, WITNESS_PRICE } from '../host/protection.ts';
 import { hangingText } from '../screens/text.ts';
-import { UsageError } from '../usage-error.ts';
-import { changeWitness, parsedConfiguration, WITNESS_OPTIONS, witnessRemoval } from '../witness-change.ts';
-import { readCredentials } from '../witness-credentials.ts';
 import { noteMissingValue } from './secret.ts';
 
 function requestedWitness(

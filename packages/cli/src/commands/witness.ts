@@ -1,11 +1,11 @@
 /** `witness status`, `disarm`, `arm` and `remove`. */
 import { type DocumentEdit, devicesFor } from '@nyx/config';
 import { listed, marked } from '@nyx/foundation';
+import { UsageError } from '../arguments/usage-error.ts';
+import { changeWitness, parsedConfiguration, WITNESS_OPTIONS, witnessRemoval } from '../changes/witness-change.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { witnessScreen } from '../screens/witness-screen.ts';
-import { UsageError } from '../usage-error.ts';
-import { changeWitness, parsedConfiguration, WITNESS_OPTIONS, witnessRemoval } from '../witness-change.ts';
 
 const NO_ARGUMENTS = { argumentsUsage: '', examples: [] } as const;
 const NO_WITNESS = 'The cluster has no witness.';

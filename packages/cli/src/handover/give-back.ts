@@ -18,8 +18,8 @@ import {
   removeLocation,
   setMaintenanceMode,
   untilIdle,
-} from '../host-pacemaker.ts';
-import { withoutSuddenExit } from '../interrupts.ts';
+} from '../pacemaker/host-pacemaker.ts';
+import { withoutSuddenExit } from '../terminal/interrupts.ts';
 import {
   confirmSteps,
   currentConfiguration,

@@ -10,7 +10,7 @@ import { listed, marked, NyxError, within } from '@nyx/foundation';
 import { handOverObstacles, isInMaintenance } from '@nyx/import';
 import type { GroupHandle } from '@nyx/membership/client';
 import type { CommandContext, GivenOptions } from '../command.ts';
-import { readRunningCib, setMaintenanceMode, untilIdle } from '../host-pacemaker.ts';
+import { readRunningCib, setMaintenanceMode, untilIdle } from '../pacemaker/host-pacemaker.ts';
 
 export const ORIGIN = 'nyxctl adopt';
 const POLL_MS = 1000;

@@ -5,10 +5,10 @@ import { type ClusterConfiguration, SECRETS_DIRECTORY, secretsNamed } from '@nyx
 import { resolveHostNames } from '@nyx/doctor/this-host';
 import { listedInFull } from '@nyx/foundation';
 import { asManaging, hostNamesToImport, importCluster, importObstacles, withNewImport } from '@nyx/import';
-import { readHostFindings } from '../host-findings.ts';
-import { COROSYNC_CONF, readRunningCib } from '../host-pacemaker.ts';
-import { readInputFile } from '../input-file.ts';
-import { readTimeZone } from '../pacemaker-time-zone.ts';
+import { readInputFile } from '../arguments/input-file.ts';
+import { readHostFindings } from '../pacemaker/host-findings.ts';
+import { COROSYNC_CONF, readRunningCib } from '../pacemaker/host-pacemaker.ts';
+import { readTimeZone } from '../pacemaker/pacemaker-time-zone.ts';
 import { differenceLines } from '../screens/document-difference.ts';
 import { riskLines } from '../screens/import-lines.ts';
 import { currentConfiguration, type Handover, ORIGIN, promptOf, refuseFor } from './handover.ts';

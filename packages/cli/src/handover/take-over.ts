@@ -4,12 +4,12 @@ import { PORTS } from '@nyx/config';
 import type { CommandOutcome } from '@nyx/contract';
 import { listed, listedInFull, marked, withoutPeriod } from '@nyx/foundation';
 import { API_PORT_BESIDE, asManaging, drbdBansIn, partedVolumes, soleHolders, withApiPort } from '@nyx/import';
-import { exitCodeOfOutcome, printMoves } from '../change.ts';
+import { UsageError } from '../arguments/usage-error.ts';
+import { exitCodeOfOutcome, printMoves } from '../changes/change.ts';
 import { newPassword, USER_DEFAULT } from '../commands/user.ts';
 import { EXIT, type ExitCode, exitCodeOf } from '../exit-code.ts';
-import { maintenanceMode, readRunningCib } from '../host-pacemaker.ts';
-import { withoutSuddenExit } from '../interrupts.ts';
-import { UsageError } from '../usage-error.ts';
+import { maintenanceMode, readRunningCib } from '../pacemaker/host-pacemaker.ts';
+import { withoutSuddenExit } from '../terminal/interrupts.ts';
 import { letPacemakerProbe, resumePacemaker } from './give-back.ts';
 import {
   confirmSteps,

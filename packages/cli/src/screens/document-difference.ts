@@ -1,6 +1,6 @@
 /** Formats a diff of two configuration files, with three lines of context. */
 import { structuredPatch } from 'diff';
-import type { Style, Styles } from '../terminal.ts';
+import type { Style, Styles } from '../terminal/terminal.ts';
 
 /** Returns the diff lines, or an empty list if the files are identical. */
 export function differenceLines(before: string, after: string, styles: Styles): readonly string[] {

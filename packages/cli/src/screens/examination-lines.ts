@@ -1,7 +1,7 @@
 /** Formats the output of `doctor`: the findings with their remedies, most severe first, then the checks that passed. */
 import type { Examination, HostFinding } from '@nyx/contract';
 import { listed, listedInFull, marked, printable, printableMessage } from '@nyx/foundation';
-import type { Styles } from '../terminal.ts';
+import type { Styles } from '../terminal/terminal.ts';
 import { counted, hangingText } from './text.ts';
 
 interface Screen {

@@ -5,7 +5,7 @@
 
 import type { StatusView } from '@nyx/contract';
 import { describeDuration, listed, listedInFull, printable, printableMessage } from '@nyx/foundation';
-import type { Style, Styles } from '../terminal.ts';
+import type { Style, Styles } from '../terminal/terminal.ts';
 import { commonVersion } from './node-lines.ts';
 import type { ScreenOptions } from './screen-options.ts';
 import { hangingText } from './text.ts';

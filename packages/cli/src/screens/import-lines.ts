@@ -1,7 +1,7 @@
 /** Formats the report of a Pacemaker import. It ends with what needs a decision, and its short form fits a screen. */
 import { listedInFull, marked } from '@nyx/foundation';
 import type { FailureComparison, Finding, ImportedCluster, Risk } from '@nyx/import';
-import type { Styles } from '../terminal.ts';
+import type { Styles } from '../terminal/terminal.ts';
 import { foldMessage, heightOf } from './text.ts';
 
 /** A terminal of 80 by 24, without the row of the next prompt. */

@@ -3,7 +3,7 @@
 import type { LinkStatus, NodeState, NodeStatus, StatusView } from '@nyx/contract';
 import { isUnanswered, isUnresponsive } from '@nyx/contract/link-replies';
 import { describeDuration, describeRoundTrip, printable, printableMessage } from '@nyx/foundation';
-import type { Styles } from '../terminal.ts';
+import type { Styles } from '../terminal/terminal.ts';
 import { counted, hangingText, widest } from './text.ts';
 import { isInProblems } from './verdict-lines.ts';
 

@@ -1,7 +1,7 @@
 /** Formats the list of outages, and one incident in detail. */
 import type { Incident, IncidentDetail, IncidentOutage } from '@nyx/contract';
 import { describeDuration, marked, printable, printableMessage } from '@nyx/foundation';
-import type { Terminal } from '../terminal.ts';
+import type { Terminal } from '../terminal/terminal.ts';
 import { alignColumns, labeledLines } from './table.ts';
 import { foldLine, hangingText, localDate, momentNear, timeOfDay, widest } from './text.ts';
 

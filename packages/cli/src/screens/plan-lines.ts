@@ -1,7 +1,7 @@
 /** Formats the plan for a proposed configuration, so that the operator can decide whether to apply it. */
 import type { ConfigurationPlan } from '@nyx/contract';
 import { printable, printableMessage } from '@nyx/foundation';
-import type { Terminal } from '../terminal.ts';
+import type { Terminal } from '../terminal/terminal.ts';
 import { counted, hangingText } from './text.ts';
 
 /**

@@ -6,7 +6,7 @@
 import type { ResourceArrival, WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '@nyx/contract';
 import { marked, printable, printableMessage } from '@nyx/foundation';
 import type { ActionReason, CandidateReasons, MemberReasons } from '@nyx/scheduler';
-import type { Terminal } from '../terminal.ts';
+import type { Terminal } from '../terminal/terminal.ts';
 import { labeledLines } from './table.ts';
 import { foldLine, hangingText, momentNear, widest } from './text.ts';
 

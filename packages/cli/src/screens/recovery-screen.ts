@@ -4,7 +4,7 @@
  */
 import type { Recovery, UnconfirmedNode } from '@nyx/contract';
 import { listedInFull, marked, printable, printableMessage } from '@nyx/foundation';
-import type { Styles } from '../terminal.ts';
+import type { Styles } from '../terminal/terminal.ts';
 import { labeledLines } from './table.ts';
 import { momentNear, wrapText } from './text.ts';
 

@@ -3,7 +3,7 @@
  * below the previous one.
  */
 import { withoutCommandMarks } from '@nyx/foundation';
-import type { Terminal } from '../terminal.ts';
+import type { Terminal } from '../terminal/terminal.ts';
 import { heightOf, widthOf } from './text.ts';
 
 const HOME = '\x1b[H';

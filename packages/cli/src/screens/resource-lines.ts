@@ -2,7 +2,7 @@
 
 import type { FailureDetection, OperationInProgress, ResourceState, ResourceStatus, StatusView } from '@nyx/contract';
 import { formatDuration, listedInFull, marked, printableMessage } from '@nyx/foundation';
-import type { Styles } from '../terminal.ts';
+import type { Styles } from '../terminal/terminal.ts';
 import { isActiveTwice, placeWords } from './places.ts';
 import type { ScreenOptions } from './screen-options.ts';
 import { columnWidth, hangingText, widest } from './text.ts';

@@ -1,5 +1,5 @@
 /** What each part of the status screen needs to know about the terminal and the view. */
-import type { Styles } from '../terminal.ts';
+import type { Styles } from '../terminal/terminal.ts';
 
 export interface ScreenOptions {
   readonly columns: number;

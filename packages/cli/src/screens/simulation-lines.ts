@@ -5,7 +5,7 @@
 import type { Simulation, SimulationRequest } from '@nyx/contract';
 import { printable } from '@nyx/foundation';
 import type { DescribedEntry, SimulatedAction, SimulatedTransition } from '@nyx/scheduler';
-import type { Styles } from '../terminal.ts';
+import type { Styles } from '../terminal/terminal.ts';
 import { clusterStatusLines } from './cluster-status-lines.ts';
 import { alignColumns } from './table.ts';
 

@@ -6,7 +6,7 @@
 import { describeOcfExit } from '@nyx/agents/contract';
 import type { StatusView } from '@nyx/contract';
 import { marked, printable, withoutArrows } from '@nyx/foundation';
-import type { Styles } from '../terminal.ts';
+import type { Styles } from '../terminal/terminal.ts';
 import { factLines } from './facts.ts';
 import { nodesLines, nodesSummary } from './node-lines.ts';
 import { resourcesLines } from './resource-lines.ts';

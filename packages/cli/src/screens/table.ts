@@ -1,5 +1,5 @@
 /** Formats rows as aligned columns: plain, with a wrapped last column, or as a table under a dim heading. */
-import type { Terminal } from '../terminal.ts';
+import type { Terminal } from '../terminal/terminal.ts';
 import { columnWidth, hangingText, widest } from './text.ts';
 
 const GAP = '  ';

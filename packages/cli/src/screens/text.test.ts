@@ -3,7 +3,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { listed, marked, withoutCommandMarks } from '@nyx/foundation';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { stylesFor } from '../terminal.ts';
+import { stylesFor } from '../terminal/terminal.ts';
 import { foldMessage, hangingText, wrapText } from './text.ts';
 
 const words = fc.array(fc.stringMatching(/^[g-l]{1,12}$/), { minLength: 1, maxLength: 30 });

@@ -3,7 +3,7 @@
 import type { HealthProblem, HealthSeverity, HealthState, ServiceStatus, StatusView } from '@nyx/contract';
 import { needsAdministrator } from '@nyx/contract/problem-kinds';
 import { instructionsOf, marked, printable, printableMessage, quoted, stepsOf, withoutArrows } from '@nyx/foundation';
-import type { Styles } from '../terminal.ts';
+import type { Styles } from '../terminal/terminal.ts';
 import { FAIL_COUNT_INFINITY } from './resource-lines.ts';
 import type { ScreenOptions } from './screen-options.ts';
 import { columnWidth, counted, hangingText, momentNear, timeOfDay, widest } from './text.ts';

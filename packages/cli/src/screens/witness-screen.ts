@@ -1,7 +1,7 @@
 /** The output of `witness status`, which the other `witness` commands also end with. */
 import { isSoftdog, type StatusView } from '@nyx/contract';
 import { describeDuration, listed, printable, printableMessage } from '@nyx/foundation';
-import type { Terminal } from '../terminal.ts';
+import type { Terminal } from '../terminal/terminal.ts';
 import { labeledLines } from './table.ts';
 
 type Witness = NonNullable<StatusView['witness']>;
