@@ -66,7 +66,7 @@ const projects: readonly Settings[] = [
     name: 'namespaces',
     root: 'test',
     include: ['namespaces/**/*.test.ts'],
-    globalSetup: [join(import.meta.dirname, 'test', 'namespaces', 'global-setup.ts')],
+    globalSetup: [join(import.meta.dirname, 'test', 'namespaces', 'support', 'global-setup.ts')],
     testTimeout: TIMEOUT_MS,
     hookTimeout: 120_000,
     expect: { poll: { timeout: 120_000 } },

@@ -20,7 +20,7 @@ const SIMULATED: readonly string[] = [
 /** Glob patterns for the test files of the slow suite, relative to the repository root. */
 const SLOW: readonly string[] = [
   // Tests that start real cluster nodes are slow. Only `failover.test.ts` stays in the quick suite.
-  'test/namespaces/!(failover).test.ts',
+  'test/namespaces/*/!(failover).test.ts',
   // Slow tests that compare Nyx with the OCF agent scripts and with Pacemaker.
   'packages/agents/test/builtin-parity.test.ts',
   'packages/import/test/conformance.test.ts',

@@ -14,7 +14,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { SeededNumbers } from '../../tools/lab/seeded-numbers.ts';
 import { createFailureDirectory } from '../failure-logs.ts';
-import { currentPackage } from '../namespaces/nyx-package.ts';
+import { currentPackage } from '../namespaces/support/nyx-package.ts';
 import { ContainerCluster } from './container-cluster.ts';
 import { baseImage, DIRECTORY, startEngine } from './engine.ts';
 import { drawFault } from './faults.ts';

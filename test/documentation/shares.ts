@@ -5,7 +5,7 @@
  */
 import { documentedLines } from './command-lines.ts';
 
-/** The lines that each test must run, by the test's file name in `test/namespaces`. */
+/** The lines that each test must run, by the test's file name in a folder of `test/namespaces`. */
 const SHARES = {
   adoption: /^nyxctl (import|adopt|join \S+:2225)\b/,
   applications: /^nyxctl registry get counter\./,

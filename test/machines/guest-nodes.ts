@@ -6,7 +6,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterSession } from '../../tools/lab/cluster-session.ts';
-import { runOn } from '../namespaces/recipes.ts';
+import { runOn } from '../namespaces/support/recipes.ts';
 import { DRIVER_SETTINGS } from './libvirt-host.ts';
 
 export const GUEST = 'mail';

@@ -17,7 +17,7 @@ import {
 } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { currentPackage } from '../namespaces/nyx-package.ts';
+import { currentPackage } from '../namespaces/support/nyx-package.ts';
 
 export const REPOSITORY = fileURLToPath(new URL('../..', import.meta.url));
 export const CACHE = join(REPOSITORY, '.cache', 'machines');

@@ -18,7 +18,7 @@ import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
 import { layOutInstalled } from '../../tools/lab/installed-form.ts';
 import { LabDirectory } from '../../tools/lab/lab-directory.ts';
 import { findProgram, missingPackages } from '../../tools/lab/packages.ts';
-import { applyResources, recipe, runOn } from '../namespaces/recipes.ts';
+import { applyResources, recipe, runOn } from '../namespaces/support/recipes.ts';
 import { failureCount, report } from './findings.ts';
 import { GUEST, type Run, runsOn, SERVICE, startHypervisors } from './guest-nodes.ts';
 

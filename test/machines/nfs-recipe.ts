@@ -6,8 +6,8 @@
  */
 import assert from 'node:assert/strict';
 import { commandLinesIn, pageAt } from '../documentation/command-lines.ts';
-import { blockWith, recipe } from '../namespaces/recipes.ts';
-import { type Cluster, checkWrites, type Service, testService } from '../namespaces/services/service.ts';
+import { type Cluster, checkWrites, type Service, testService } from '../namespaces/recipes/services/service.ts';
+import { blockWith, recipe } from '../namespaces/support/recipes.ts';
 import { withLongTimeouts } from './documented-setup.ts';
 import { DEADLINE_MS, eventually, report } from './findings.ts';
 import type { Pair } from './machine.ts';

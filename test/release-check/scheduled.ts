@@ -102,7 +102,7 @@ const FEATURES: readonly Check[] = [
     step('drbd', 30, 'pnpm e2e drbd-adoption'),
   ]),
   check('recipes', 'a recipe, or the programs that agents call', [
-    step('all', 30, 'NYX_TEST_RECIPE=all pnpm test slow test/namespaces/recipes.test.ts'),
+    step('all', 30, 'NYX_TEST_RECIPE=all pnpm test slow test/namespaces/recipes/recipes.test.ts'),
   ]),
   check('ansible', 'the Ansible role, or the commands and JSON that it uses', [step('role', 10, 'pnpm e2e ansible')]),
   check('containers', 'the container image, or the start and restart of a node', [
@@ -127,7 +127,7 @@ const DELIVERY: readonly Check[] = [
     step(
       'debian-12',
       7,
-      `${FRESH_CLONE} bookworm 'npx -y pnpm@12 demo; npx -y pnpm@12 test test/namespaces/failover.test.ts'`,
+      `${FRESH_CLONE} bookworm 'npx -y pnpm@12 demo; npx -y pnpm@12 test test/namespaces/failover/failover.test.ts'`,
     ),
     { ...step('debian-13', 15, `${FRESH_CLONE} trixie`), maySkip: /./ },
   ]),

@@ -8,9 +8,9 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
 import { pageAt } from '../documentation/command-lines.ts';
-import { useHosts } from '../namespaces/bed.ts';
-import { untilStatus } from '../namespaces/installed-hosts.ts';
-import { BUILD_DEADLINE_MS } from '../namespaces/nyx-package.ts';
+import { untilStatus } from '../namespaces/support/installed-hosts.ts';
+import { useHosts } from '../namespaces/support/lab-fixture.ts';
+import { BUILD_DEADLINE_MS } from '../namespaces/support/nyx-package.ts';
 import {
   commitRelease,
   createKey,

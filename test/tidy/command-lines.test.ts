@@ -2,6 +2,7 @@
  * Checks that `nyxctl` can parse every command line in the documentation, the help and the messages, and that each
  * documented line is assigned to a test in `test/documentation/shares.ts`.
  */
+import { globSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import {
   argumentRange,
@@ -18,7 +19,7 @@ import { commandsIn } from '../documentation/advice.ts';
 import { commandLinesIn, documentedLines, pageAt } from '../documentation/command-lines.ts';
 import { NAMES, RUN_SEPARATELY, RUNNERS, Share } from '../documentation/shares.ts';
 import { productTexts } from './product-texts.ts';
-import { repositoryFiles } from './repository.ts';
+import { ROOT, repositoryFiles } from './repository.ts';
 
 const LINES = [...documentedLines().keys()];
 
@@ -196,7 +197,7 @@ test('every example in the help is a valid command line', async () => {
 
 test.each(RUNNERS)('the %s test has documented lines to run and asserts that it ran them all', (runner) => {
   expect(new Share(runner).left).not.toEqual([]);
-  const source = pageAt(`test/namespaces/${runner}.test.ts`);
+  const source = globSync(`test/namespaces/*/${runner}.test.ts`, { cwd: ROOT }).map(pageAt).join();
   expect(source).toContain(`const pages = new Share('${runner}');`);
   expect(source).toContain('expect(pages.left).toEqual([]);');
 });

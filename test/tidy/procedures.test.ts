@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { pageAt } from '../documentation/command-lines.ts';
 import { PROCEDURES, procedureOf } from '../documentation/procedures.ts';
-import { SITUATIONS } from '../namespaces/troubleshooting/situations.ts';
+import { SITUATIONS } from '../namespaces/operation/troubleshooting/situations.ts';
 
 const DRBD_GUIDE = 'test/machines/drbd-guide/recovery-procedures.ts';
 
@@ -11,8 +11,8 @@ const ELSEWHERE = [
   ['a node that may have newer data', DRBD_GUIDE, 'last-survivor-lost'],
   ['The absent host may have newer DRBD data', DRBD_GUIDE, 'last-survivor-lost'],
   ['Split brain', DRBD_GUIDE, 'split-brain'],
-  ['The remaining host cannot win', 'test/namespaces/witness.test.ts', 'recover overrides the record'],
-  ['A MariaDB replica', 'test/namespaces/databases/mariadb.ts', 'A MariaDB replica fails with error 1236'],
+  ['The remaining host cannot win', 'test/namespaces/witness/witness.test.ts', 'recover overrides the record'],
+  ['A MariaDB replica', 'test/namespaces/recipes/databases/mariadb.ts', 'A MariaDB replica fails with error 1236'],
 ] as const;
 
 test.each(ELSEWHERE)('the test of "%s" is in %s', (_title, path, name) => {
@@ -23,5 +23,5 @@ test('every section and row of Troubleshooting, and every case that needs an ope
   const titles = [...SITUATIONS.flatMap(({ follows }) => follows), ...ELSEWHERE.map(([title]) => title)];
   const tested = titles.map(procedureOf);
   const untested = PROCEDURES.filter((each) => !tested.includes(each)).map(({ title }) => title);
-  expect(untested, 'add a situation in test/namespaces/troubleshooting').toEqual([]);
+  expect(untested, 'add a situation in test/namespaces/operation/troubleshooting').toEqual([]);
 });

@@ -22,8 +22,8 @@ test.each([3, 8, 10])('%d parts and the recipes contain each slow file once, how
 test.each([
   ['deploy/debian/nyx-cluster.preinst', OF_PACKAGE],
   ['package.json', OF_PACKAGE],
-  ['test/namespaces/console.test.ts', ['console']],
-  ['test/namespaces/troubleshooting/scene.ts', ['troubleshooting']],
+  ['test/namespaces/console/console.test.ts', ['console']],
+  ['test/namespaces/operation/troubleshooting/scene.ts', ['troubleshooting']],
   ['packages/membership/test/fuzz.test.ts', ['fuzz']],
   ['test/namespaces/deleted.test.ts', []],
   ['README.md', []],

@@ -19,5 +19,5 @@ test('every test file of the repository is in exactly one suite', () => {
   expect([...suites.values()].flat().toSorted()).toEqual(all);
   // The README promises simulated clusters and a real failover.
   expect(suites.get('quick')).toContain('packages/simulator/test/matrix.test.ts');
-  expect(suites.get('quick')).toContain('test/namespaces/failover.test.ts');
+  expect(suites.get('quick')).toContain('test/namespaces/failover/failover.test.ts');
 });

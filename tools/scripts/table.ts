@@ -64,9 +64,18 @@ export const SCRIPTS: Readonly<Record<string, Script>> = {
       watchdog: program('A hardware watchdog with its kernel driver', 'test/machines/watchdog-device.ts'),
       chaos: program('Random faults in containers', 'test/chaos/chaos.ts'),
       containers: program('The commands of the guide to containers', 'test/chaos/exercise.ts'),
-      adoption: vitest('Adoption of a running Pacemaker cluster', 'vitest run test/namespaces/adoption.test.ts'),
-      ansible: vitest('All tests of Ansible', 'NYX_TEST_ANSIBLE=all vitest run test/namespaces/ansible.test.ts'),
-      witness: vitest('All faults with a witness', 'NYX_TEST_WITNESS=all vitest run test/namespaces/witness.test.ts'),
+      adoption: vitest(
+        'Adoption of a running Pacemaker cluster',
+        'vitest run test/namespaces/operation/adoption.test.ts',
+      ),
+      ansible: vitest(
+        'All tests of Ansible',
+        'NYX_TEST_ANSIBLE=all vitest run test/namespaces/packaging/ansible.test.ts',
+      ),
+      witness: vitest(
+        'All faults with a witness',
+        'NYX_TEST_WITNESS=all vitest run test/namespaces/witness/witness.test.ts',
+      ),
       release: {
         summary: 'Signed packages, their repository, and an upgrade',
         words: ['test/release/run'],

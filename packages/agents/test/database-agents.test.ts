@@ -1,6 +1,6 @@
 /**
  * Tests what `ocf:nyx:pgsqlms` and `ocf:nyx:mariadb` refuse, and what they do with wrong settings.
- * `test/namespaces/recipes.test.ts` runs them with the databases.
+ * `test/namespaces/recipes/recipes.test.ts` runs them with the databases.
  */
 import { spawn } from 'node:child_process';
 import { existsSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-/** Counts the processes that repeated queries start. `test/namespaces/operator-limits.ts` does so for a whole node. */
+/** Counts the processes that repeated queries start. `test/namespaces/support/operator-limits.ts` does so for a whole node. */
 import { execFile } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,5 +1,5 @@
 /**
- * Tests the checks that `nyxctl restore` makes. `test/namespaces/joining.test.ts` tests a full restore.
+ * Tests the checks that `nyxctl restore` makes. `test/namespaces/operation/joining.test.ts` tests a full restore.
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** The client and the proof against servers that misbehave. Real servers are in `test/namespaces/witness-stores.test.ts`. */
+/** The client and the proof against servers that misbehave. Real servers are in `test/namespaces/witness/witness-stores.test.ts`. */
 import { KeyObject, webcrypto, X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';

@@ -49,7 +49,7 @@ export interface FindingKind {
   readonly severity: HostFinding['severity'];
   look(examined: Examined): readonly Occurrence[];
   /**
-   * Whether the fix commands that this finding suggests are tested: `tried` if `test/namespaces/doctor.test.ts` runs
+   * Whether the fix commands that this finding suggests are tested: `tried` if `test/namespaces/operation/doctor.test.ts` runs
    * them, or else the reason why no test can run them. Absent if the finding suggests no commands.
    */
   readonly commands?: 'tried' | { readonly untriedBecause: string };

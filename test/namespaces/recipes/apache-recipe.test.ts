@@ -1,0 +1,101 @@
+/** Runs the configurations of the Apache recipe as printed, on hosts with systemd and with Debian's log rotation. */
+import { beforeAll, describe, expect, it } from 'vitest';
+import { useHosts } from '../support/lab-fixture.ts';
+import { canRunSoftware } from '../support/permission.ts';
+import { recipe } from '../support/recipes.ts';
+import { type SystemdHost, skipReasonForSystemd } from '../systemd-host.ts';
+import { startOnHosts } from './services/host-cluster.ts';
+import { addResources, type Cluster, eventsOn, untilStatus } from './services/service.ts';
+
+const page = recipe('apache');
+const [WITH_PING = '', WITH_ETHMONITOR = ''] = page.documents;
+const INVOCATION = 'systemctl show --property=InvocationID apache2';
+
+const untilAttribute = (host: SystemdHost, name: string, value: number) =>
+  host.until(`/run/nyx/programs/attrd_updater -n ${name} -Q | grep 'value="${value}"'`);
+
+describe.skipIf(!canRunSoftware || skipReasonForSystemd() !== null)('the recipe apache', () => {
+  const site = useHosts();
+  let cluster: Cluster<SystemdHost>;
+  let base: string;
+
+  /** Waits until Apache runs on both hosts and serves the client. Returns the host with the address, then the other. */
+  async function untilServing(): Promise<readonly [SystemdHost, SystemdHost]> {
+    const { first, second } = site();
+    const status = await untilStatus(cluster, first, 'all resources running', ({ resources }) =>
+      resources.every(({ instances, state }) => (instances ? instances.length === 2 : state === 'started')),
+    );
+    const node = status.resources.find(({ id }) => id === 'web-ip')?.node;
+    await expect.poll(() => site().page()).toBe(node);
+    return node === first.name ? [first, second] : [second, first];
+  }
+
+  beforeAll(async () => {
+    const { first } = site();
+    // The hosts already have the packages.
+    const [disable = 'false'] = page.text.match(/systemctl .*/) ?? [];
+    cluster = await startOnHosts(site(), '', `${disable}; hostname >/var/www/html/index.html`);
+    await untilStatus(cluster, first, 'both hosts online', ({ nodes }) =>
+      nodes.every(({ state }) => state === 'online'),
+    );
+    base = await first.must('nyxctl config show');
+    await addResources(first, base, WITH_PING);
+  });
+
+  it('Apache writes to the new file after a log rotation, without a failure or a restart', async () => {
+    const hosts = await untilServing();
+    for (const host of hosts) {
+      const before = await host.must(INVOCATION);
+      const untilLogged = (word: string) =>
+        host.until(`curl -sf 'http://127.0.0.1/?${word}' && grep ${word} /var/log/apache2/access.log`);
+      await untilLogged('before-rotation');
+      await host.must('logrotate -f /etc/logrotate.d/apache2 && grep before-rotation /var/log/apache2/access.log.1');
+      await untilLogged('after-rotation');
+      expect(await host.must(INVOCATION)).toBe(before);
+    }
+    expect((await untilServing())[0].name).toBe(hosts[0].name);
+    expect((await eventsOn(cluster, hosts[0])).filter(({ kind }) => kind === 'failure')).toEqual([]);
+  });
+
+  it('the address leaves a host that gets no ping reply, and does not return', async () => {
+    const [active, idle] = await untilServing();
+    // The link stays up, so that only the recipe's constraint can move the address.
+    await active.must('ip route add blackhole 192.168.2.10');
+    await untilAttribute(active, 'pingd', 0);
+    await expect.poll(() => site().page()).toBe(idle.name);
+    await active.must('ip route del blackhole 192.168.2.10');
+    await untilAttribute(active, 'pingd', 1);
+    expect((await untilServing())[0].name).toBe(idle.name);
+  });
+
+  it('with the preference, the address follows the ping replies, and keeps running without any', async () => {
+    const [preference = 'missing'] = page.text.match(/\{ locate: web-ip, prefer: .*?\}/) ?? [];
+    await addResources(site().first, base, WITH_PING.replace(/\{ locate: .*\}/, preference));
+    const [active, idle] = await untilServing();
+    for (const host of [active, idle]) {
+      await host.must('ip route add blackhole 192.168.2.10');
+      await untilAttribute(host, 'pingd', 0);
+      // The client has the address that is pinged, so only the status can tell.
+      await untilStatus(cluster, host, `the address on ${idle.name}`, ({ settled, resources }) =>
+        resources.some(
+          ({ id, node, state }) => settled && id === 'web-ip' && state === 'started' && node === idle.name,
+        ),
+      );
+    }
+    for (const host of [idle, active]) {
+      await host.must('ip route del blackhole 192.168.2.10');
+      await untilAttribute(host, 'pingd', 1);
+    }
+    expect((await untilServing())[0].name).toBe(idle.name);
+  });
+
+  it('the address leaves a host that has lost its carrier', async () => {
+    await addResources(site().first, base, WITH_ETHMONITOR);
+    const [active, idle] = await untilServing();
+    await site().plugService(active, false);
+    await untilAttribute(active, 'ethmonitor-enp2s0', 0);
+    await expect.poll(() => site().page()).toBe(idle.name);
+    await site().plugService(active, true);
+    await untilAttribute(active, 'ethmonitor-enp2s0', 1);
+  });
+});

@@ -1,0 +1,82 @@
+/** A client that keeps writing numbers to a database, and checks that each acknowledged number is still stored. */
+import type { ChildProcess } from 'node:child_process';
+import { createInterface } from 'node:readline';
+import type { ClusterSession } from '../../../../tools/lab/cluster-session.ts';
+import { waitFor } from '../../../../tools/lab/deadline.ts';
+import { endCommand } from '../../../../tools/lab/lab-client.ts';
+import { CLIENT_NAME } from '../../../../tools/lab/topology.ts';
+import { runOn } from '../../support/recipes.ts';
+import { type Database, RECOVERY_DEADLINE_MS } from './database.ts';
+
+/**
+ * Opens a connection for five writes every 0.2 s, without waiting for earlier connections. A connection that hangs on a
+ * dead server therefore does not lengthen the measured pause. `$0` is the database's script.
+ */
+const LOOP = `n=0
+while sleep 0.2; do
+  seq $((n + 1)) $((n + 5)) | timeout 10 bash -c "$0" &
+  n=$((n + 5))
+done`;
+
+/** More writes than the connections of a few moments ago can still report. */
+const PROGRESS_WRITES = 25;
+
+export interface Tally {
+  /** The writes that were acknowledged since the previous tally. */
+  readonly acknowledged: number;
+  /** The numbers that were acknowledged at any time and are not stored. */
+  readonly lost: readonly number[];
+  /** The longest time between two acknowledgments since the previous tally. */
+  readonly pauseMs: number;
+}
+
+export class Writer {
+  readonly #session: ClusterSession;
+  readonly #database: Database;
+  readonly #loop: ChildProcess;
+  readonly #acknowledged: number[] = [];
+  #tallied = 0;
+  #lastAtMs: number | null = null;
+  #pauseMs = 0;
+
+  private constructor(session: ClusterSession, database: Database, loop: ChildProcess) {
+    this.#session = session;
+    this.#database = database;
+    this.#loop = loop;
+    if (loop.stdout) createInterface({ input: loop.stdout }).on('line', (line) => this.#record(Number(line)));
+  }
+
+  static async begin(session: ClusterSession, database: Database): Promise<Writer> {
+    const command = ['bash', '-c', LOOP, database.write];
+    const loop = await session.lab.spawnIn(CLIENT_NAME, command, { stdio: ['ignore', 'pipe', 'ignore'] });
+    return new Writer(session, database, loop);
+  }
+
+  #record(number: number): void {
+    const nowMs = performance.now();
+    this.#pauseMs = Math.max(this.#pauseMs, nowMs - (this.#lastAtMs ?? nowMs));
+    this.#lastAtMs = nowMs;
+    this.#acknowledged.push(number);
+  }
+
+  /** Waits until the database has acknowledged further writes. */
+  async untilProgress(): Promise<void> {
+    const wanted = this.#acknowledged.length + PROGRESS_WRITES;
+    await waitFor('acknowledged writes', RECOVERY_DEADLINE_MS, () => this.#acknowledged.length >= wanted);
+  }
+
+  /** Waits for further writes, and then compares all acknowledged writes with the content of the database. */
+  async tally(): Promise<Tally> {
+    await this.untilProgress();
+    const expected = [...this.#acknowledged];
+    const counts = { acknowledged: expected.length - this.#tallied, pauseMs: this.#pauseMs };
+    this.#tallied = expected.length;
+    this.#pauseMs = 0;
+    const stored = new Set((await runOn(this.#session, CLIENT_NAME, this.#database.read)).split('\n').map(Number));
+    return { ...counts, lost: expected.filter((number) => !stored.has(number)) };
+  }
+
+  end(): void {
+    endCommand(this.#loop);
+  }
+}

@@ -1,0 +1,49 @@
+/** Reads the examples from `docs/guides/recipes` and runs them unchanged on lab nodes. */
+import { nodesConfiguration } from '../../../tools/lab/cluster-files.ts';
+import type { ClusterSession } from '../../../tools/lab/cluster-session.ts';
+import { DEADLINE_MS } from '../../../tools/lab/deadline.ts';
+import { POSTGRESQL_VERSION } from '../../../tools/lab/packages.ts';
+import { pageAt } from '../../documentation/command-lines.ts';
+
+/** Replaces the PostgreSQL version of Debian 12 with this machine's, as the page tells its readers to. */
+export const withLocalPostgres = (text: string): string =>
+  text.replace(/(?<=postgresql[/-]|cluster )15\b/g, POSTGRESQL_VERSION);
+
+export interface Recipe {
+  /** The whole page, as Markdown. */
+  readonly text: string;
+  /** The YAML blocks, each with `resources` and `constraints`, in page order. */
+  readonly documents: readonly string[];
+  /** The shell blocks, in page order. */
+  readonly commands: readonly string[];
+}
+
+/** Returns the recipe whose page is `NAME.md`. */
+export function recipe(name: string): Recipe {
+  const text = withLocalPostgres(pageAt(`docs/guides/recipes/${name}.md`));
+  const blocks = (language: string): readonly string[] =>
+    [...text.matchAll(new RegExp(`^\`\`\`${language}\\n(.*?)^\`\`\``, 'gms'))].map(([, block = '']) => block);
+  return { text, documents: blocks('yaml'), commands: blocks('sh') };
+}
+
+/** Returns the recipe's shell block that contains `words`. Throws unless there is exactly one. */
+export function blockWith({ commands }: Recipe, words: string): string {
+  const [block, ...others] = commands.filter((each) => each.includes(words));
+  if (block === undefined || others.length > 0) throw new Error(`not exactly one block of the recipe has: ${words}`);
+  return block;
+}
+
+/** Runs a shell script on a node and returns its output. Throws if any command fails. */
+export async function runOn(session: ClusterSession, node: string, commands: string): Promise<string> {
+  const { status, stdout, stderr } = await session.lab.exec(node, ['sh', '-e'], commands);
+  if (status !== 0) throw new Error(`status ${status} on ${node} of\n${commands}\n${stdout}${stderr}`);
+  return stdout.trim();
+}
+
+/** Replaces the cluster's resources and constraints with those in `document`. Resolves when the cluster has settled. */
+export async function applyResources(session: ClusterSession, document: string): Promise<void> {
+  const [first = ''] = session.nodes;
+  const nodes = nodesConfiguration({ nodes: session.nodes.length, fencingTakesSeconds: 0 });
+  const change = { document: `${nodes}${document}`, origin: 'docs/guides/recipes' };
+  await session.lab.api(first).configure(change, { timeoutMs: DEADLINE_MS });
+}
