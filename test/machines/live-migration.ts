@@ -46,9 +46,9 @@ interface Ends {
 
 interface Scenario {
   /** Triggers the migration. The default is a `move` request. */
-  readonly begin?: (bed: MigrationCluster, ends: Ends) => Promise<unknown>;
+  readonly begin?: (fixture: MigrationCluster, ends: Ends) => Promise<unknown>;
   /** Runs while the migration is in progress. */
-  readonly meanwhile?: (bed: MigrationCluster, ends: Ends) => Promise<unknown>;
+  readonly meanwhile?: (fixture: MigrationCluster, ends: Ends) => Promise<unknown>;
   /** The transfer rate in MiB/s. At the default of 4, the migration takes about half a minute. */
   readonly speed?: number;
   /** Which node must be the DC in this scenario: the migration's source, its target, or the third node. */
@@ -63,31 +63,34 @@ interface Scenario {
 
 const moveWithin =
   (timeout: string) =>
-  async (bed: MigrationCluster, { target, third }: Ends) => {
-    await applyResources(bed.session, DOCUMENT.replace('timeout: 10min', `timeout: ${timeout}`));
-    await bed.api(third).move(GUEST, target, null);
+  async (fixture: MigrationCluster, { target, third }: Ends) => {
+    await applyResources(fixture.session, DOCUMENT.replace('timeout: 10min', `timeout: ${timeout}`));
+    await fixture.api(third).move(GUEST, target, null);
   };
 
 const SCENARIOS: Readonly<Record<string, Scenario>> = {
   move: {},
-  standby: { begin: (bed, { source, third }) => bed.api(third).standby([source], false, null) },
-  shutdown: { begin: async (bed, { source }) => void bed.shutDown(source), meanwhile: (bed) => bed.shuttingDown },
-  'source-manager': { meanwhile: (bed, { source }) => bed.killManager(source), speed: 2 },
+  standby: { begin: (fixture, { source, third }) => fixture.api(third).standby([source], false, null) },
+  shutdown: {
+    begin: async (fixture, { source }) => void fixture.shutDown(source),
+    meanwhile: (fixture) => fixture.shuttingDown,
+  },
+  'source-manager': { meanwhile: (fixture, { source }) => fixture.killManager(source), speed: 2 },
   // Without its client, libvirt sends all memory and leaves the guest paused on the source.
   'source-manager-switchover': {
     begin: moveWithin('45s'),
-    meanwhile: async (bed, { source }) => {
-      await runOn(bed.session, source, 'pkill -STOP -x virsh');
-      await bed.killManager(source);
+    meanwhile: async (fixture, { source }) => {
+      await runOn(fixture.session, source, 'pkill -STOP -x virsh');
+      await fixture.killManager(source);
     },
     mayBoot: true,
     fails: 'migrate_to',
   },
   'all-managers-switchover': {
     begin: moveWithin('45s'),
-    meanwhile: async (bed, ends) => {
-      await runOn(bed.session, ends.source, 'pkill -STOP -x virsh');
-      await Promise.all(Object.values(ends).map(bed.killManager));
+    meanwhile: async (fixture, ends) => {
+      await runOn(fixture.session, ends.source, 'pkill -STOP -x virsh');
+      await Promise.all(Object.values(ends).map(fixture.killManager));
     },
     mayBoot: true,
     fails: 'migrate_to',
@@ -95,26 +98,26 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
   },
   'switchover-in-maintenance': {
     begin: moveWithin('45s'),
-    meanwhile: async (bed, { source, third }) => {
-      await runOn(bed.session, source, 'pkill -STOP -x virsh');
-      await bed.api(third).maintenance({ on: true, nodes: [], resources: [] }, null);
-      await bed.killManager(source);
-      await bed.session.untilStatus('a failure', 2 * DEADLINE_MS, ({ failures }) => failures.length > 0);
-      await bed.api(third).maintenance({ on: false, nodes: [], resources: [] }, { timeoutMs: DEADLINE_MS });
+    meanwhile: async (fixture, { source, third }) => {
+      await runOn(fixture.session, source, 'pkill -STOP -x virsh');
+      await fixture.api(third).maintenance({ on: true, nodes: [], resources: [] }, null);
+      await fixture.killManager(source);
+      await fixture.session.untilStatus('a failure', 2 * DEADLINE_MS, ({ failures }) => failures.length > 0);
+      await fixture.api(third).maintenance({ on: false, nodes: [], resources: [] }, { timeoutMs: DEADLINE_MS });
     },
     mayBoot: true,
     fails: 'migrate_to',
   },
-  'target-manager': { meanwhile: (bed, { target }) => bed.killManager(target) },
-  'dc-manager': { dc: 'third', meanwhile: (bed, { third }) => bed.killManager(third) },
-  'dc-node': { dc: 'third', meanwhile: (bed, { third }) => bed.cutPower(third) },
-  'source-node': { meanwhile: (bed, { source }) => bed.cutPower(source), mayBoot: true },
-  'target-node': { meanwhile: (bed, { target }) => bed.cutPower(target), mayBoot: true, fails: 'migrate_to' },
-  'target-shutdown': { meanwhile: (bed, { target }) => bed.shutDown(target), mayBoot: true },
-  'target-standby': { meanwhile: (bed, { target, third }) => bed.api(third).standby([target], false, null) },
-  cleanup: { meanwhile: (bed, { third }) => bed.api(third).cleanup(null, null, null) },
+  'target-manager': { meanwhile: (fixture, { target }) => fixture.killManager(target) },
+  'dc-manager': { dc: 'third', meanwhile: (fixture, { third }) => fixture.killManager(third) },
+  'dc-node': { dc: 'third', meanwhile: (fixture, { third }) => fixture.cutPower(third) },
+  'source-node': { meanwhile: (fixture, { source }) => fixture.cutPower(source), mayBoot: true },
+  'target-node': { meanwhile: (fixture, { target }) => fixture.cutPower(target), mayBoot: true, fails: 'migrate_to' },
+  'target-shutdown': { meanwhile: (fixture, { target }) => fixture.shutDown(target), mayBoot: true },
+  'target-standby': { meanwhile: (fixture, { target, third }) => fixture.api(third).standby([target], false, null) },
+  cleanup: { meanwhile: (fixture, { third }) => fixture.api(third).cleanup(null, null, null) },
   parameter: {
-    meanwhile: (bed) => applyResources(bed.session, DOCUMENT.replace('ssh }', 'ssh, migration_user: root }')),
+    meanwhile: (fixture) => applyResources(fixture.session, DOCUMENT.replace('ssh }', 'ssh, migration_user: root }')),
     mayBoot: true,
   },
   timeout: {
@@ -207,50 +210,55 @@ class MigrationCluster {
  * Chooses the source and target so that the DC has the role that the scenario requires. Moves the guest off the DC
  * first if necessary.
  */
-async function chooseNodes(bed: MigrationCluster, { dc: part }: Scenario): Promise<Ends> {
-  let status = await bed.reset();
+async function chooseNodes(fixture: MigrationCluster, { dc: part }: Scenario): Promise<Ends> {
+  let status = await fixture.reset();
   const dc = status.dc ?? '';
-  const others = (node: string) => bed.session.nodes.filter((each) => each !== node);
+  const others = (node: string) => fixture.session.nodes.filter((each) => each !== node);
   if (part === 'third' && guestIn(status)?.node === dc) {
-    await runOn(bed.session, dc, `virsh migrate-setspeed ${GUEST} 1000`);
-    await bed.api(dc).move(GUEST, others(dc)[0] ?? '', { timeoutMs: DEADLINE_MS });
-    status = await bed.untilSettled();
+    await runOn(fixture.session, dc, `virsh migrate-setspeed ${GUEST} 1000`);
+    await fixture.api(dc).move(GUEST, others(dc)[0] ?? '', { timeoutMs: DEADLINE_MS });
+    status = await fixture.untilSettled();
   }
   const source = guestIn(status)?.node ?? '';
   const [one = '', other = ''] = others(source);
   return part === 'third' && one === dc ? { source, target: other, third: one } : { source, target: one, third: other };
 }
 
-async function runScenario(bed: MigrationCluster, name: string, scenario: Scenario, isVerbose: boolean): Promise<void> {
-  const ends = await chooseNodes(bed, scenario);
+async function runScenario(
+  fixture: MigrationCluster,
+  name: string,
+  scenario: Scenario,
+  isVerbose: boolean,
+): Promise<void> {
+  const ends = await chooseNodes(fixture, scenario);
   const { source, target, third } = ends;
-  const [runsBefore, since] = [bed.runs.length, (await bed.api(third).status()).lastEvent];
-  await runOn(bed.session, source, `virsh migrate-setspeed ${GUEST} ${scenario.speed ?? 4}`);
-  await (scenario.begin?.(bed, ends) ?? bed.api(third).move(GUEST, target, null));
+  const [runsBefore, since] = [fixture.runs.length, (await fixture.api(third).status()).lastEvent];
+  await runOn(fixture.session, source, `virsh migrate-setspeed ${GUEST} ${scenario.speed ?? 4}`);
+  await (scenario.begin?.(fixture, ends) ?? fixture.api(third).move(GUEST, target, null));
   const isSending = async () =>
-    /Data processed: +[1-9]/.test(await runOn(bed.session, source, `virsh domjobinfo ${GUEST}`));
-  await waitFor('a migration', DEADLINE_MS, isSending, () => bed.operatorView(since), POLL_INTERVAL_MS);
-  await scenario.meanwhile?.(bed, ends);
+    /Data processed: +[1-9]/.test(await runOn(fixture.session, source, `virsh domjobinfo ${GUEST}`));
+  await waitFor('a migration', DEADLINE_MS, isSending, () => fixture.operatorView(since), POLL_INTERVAL_MS);
+  await scenario.meanwhile?.(fixture, ends);
   if (isVerbose)
     process.stdout.write(
-      `\n== ${name}, from ${source} to ${target}: during the migration\n${await bed.operatorView()}`,
+      `\n== ${name}, from ${source} to ${target}: during the migration\n${await fixture.operatorView()}`,
     );
-  const powered = await bed.nodesWithPower();
+  const powered = await fixture.nodesWithPower();
   await waitFor(
     'the end of the migration',
     DEADLINE_MS,
-    async () => (await bed.holders()).length < 2,
-    () => bed.operatorView(since),
+    async () => (await fixture.holders()).length < 2,
+    () => fixture.operatorView(since),
     POLL_INTERVAL_MS,
   );
-  const status = await bed.untilSettled();
+  const status = await fixture.untilSettled();
   const failuresBefore = failureCount();
 
-  const { runs } = bed;
+  const { runs } = fixture;
   const overlaps = runs.filter((run, index) => runs.slice(0, index).some(({ untilMs }) => untilMs > run.fromMs));
   report(`${name}: the guest never ran on two nodes`, overlaps.length === 0, overlaps.map(({ node }) => node).join());
   const places = [
-    await bed.holders(),
+    await fixture.holders(),
     runs.filter(({ untilMs }) => untilMs === Infinity).map(({ node }) => node),
     guestIn(status)?.activeOn,
   ];
@@ -260,7 +268,7 @@ async function runScenario(bed: MigrationCluster, name: string, scenario: Scenar
     places.every((each) => each?.join() === said),
     said ?? '',
   );
-  const domainState = await runOn(bed.session, said ?? source, `virsh domstate ${GUEST}`);
+  const domainState = await runOn(fixture.session, said ?? source, `virsh domstate ${GUEST}`);
   report(`${name}: the guest is not paused`, domainState === 'running', domainState);
   const later = runs.slice(runsBefore);
   if (!scenario.mayBoot) report(`${name}: the guest was not restarted`, !later.some(({ isBoot }) => isBoot));
@@ -274,9 +282,9 @@ async function runScenario(bed: MigrationCluster, name: string, scenario: Scenar
     failed === (scenario.fails ?? ''),
     failed,
   );
-  report(`${name}: no additional node was powered off`, (await bed.nodesWithPower()).length === powered.length);
+  report(`${name}: no additional node was powered off`, (await fixture.nodesWithPower()).length === powered.length);
   if (isVerbose || failureCount() > failuresBefore)
-    process.stdout.write(`== ${name}: afterwards\n${await bed.operatorView(since)}`);
+    process.stdout.write(`== ${name}: afterwards\n${await fixture.operatorView(since)}`);
 }
 
 async function main(): Promise<number> {
@@ -312,10 +320,10 @@ async function main(): Promise<number> {
       nodes.every(({ state }) => state === 'online'),
     );
     await applyResources(session, DOCUMENT);
-    const bed = new MigrationCluster(session);
+    const fixture = new MigrationCluster(session);
     for (const [name, scenario] of Object.entries(SCENARIOS)) {
       if (positionals.length === 0 || positionals.includes(name))
-        await runScenario(bed, name, scenario, values.tell === true);
+        await runScenario(fixture, name, scenario, values.tell === true);
     }
   } catch (error) {
     report('the test completed', false, String(error));

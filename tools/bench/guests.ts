@@ -6,8 +6,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import type { Measurement } from './bed.ts';
 import type { Entrant, EventName } from './contender.ts';
+import type { Measurement } from './testbed.ts';
 
 export interface GuestMeasurement extends Measurement {
   readonly event: EventName;

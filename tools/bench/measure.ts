@@ -1,10 +1,10 @@
 /** Runs the benchmarked products in alternation, and collects every measurement. */
 import { loadavg } from 'node:os';
 import type { LabDirectory } from '../lab/lab-directory.ts';
-import { Bed, type Measurement } from './bed.ts';
 import { type EventName, runsInLab, type System, stackOf } from './contender.ts';
 import { turnInGuests } from './guests.ts';
 import type { BenchOptions } from './options.ts';
+import { type Measurement, Testbed } from './testbed.ts';
 
 export interface Figure extends Measurement {
   readonly contender: string;
@@ -37,7 +37,7 @@ export async function measureInTurns(
   const broken: BrokenTurn[] = [];
   const untilMs = performance.now() + options.minutes * 60_000;
   const hasBmcs = options.contenders.some(({ name }) => stackOf(name) === 'ipmi');
-  let bed: Bed | undefined;
+  let testbed: Testbed | undefined;
   for (let run = 1; run <= options.runs; run += 1) {
     // Reverse the order on every other run, so that a rising or falling load affects all products alike.
     for (const contender of run % 2 === 1 ? options.contenders : options.contenders.toReversed()) {
@@ -54,8 +54,8 @@ export async function measureInTurns(
       };
       try {
         if (runsInLab(contender)) {
-          bed ??= await Bed.begin(directory, options.devices, hasBmcs);
-          await bed.turn(contender, events, onMeasurement);
+          testbed ??= await Testbed.begin(directory, options.devices, hasBmcs);
+          await testbed.turn(contender, events, onMeasurement);
         } else await turnInGuests(contender, events, onMeasurement, say);
       } catch (error) {
         const reason = error instanceof Error ? error.message : String(error);

@@ -2,12 +2,12 @@
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { NyxError } from '@nyx/foundation';
-import type { PowerDevices } from './bed.ts';
 import { type Entrant, EVENTS, type EventName, stackOf } from './contender.ts';
 import { WITH_DRBD } from './guests.ts';
 import { KEEPALIVED } from './keepalived.ts';
 import { NYX, NYX_IPMI, nyxWith } from './nyx.ts';
 import { PACEMAKER, PACEMAKER_IPMI } from './pacemaker.ts';
+import type { PowerDevices } from './testbed.ts';
 
 const GROUPS = [[...NYX_IPMI, ...PACEMAKER_IPMI], WITH_DRBD, NYX, KEEPALIVED, PACEMAKER];
 const ALL: readonly Entrant[] = GROUPS.flat();

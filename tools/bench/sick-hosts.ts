@@ -16,9 +16,9 @@ import { primitive } from '../lab/pacemaker.ts';
 import { requireCommand, runCommand } from '../lab/system-command.ts';
 import { CLIENT_NAME, SERVICE_ADDRESS } from '../lab/topology.ts';
 import { LabWitness } from '../lab/witness.ts';
-import { quoted } from './bed.ts';
 import { runInGuests } from './guests.ts';
 import { pacemakerWith } from './pacemaker.ts';
+import { quoted } from './testbed.ts';
 
 export const PRODUCTS = ['nyx', 'pacemaker'] as const;
 type Product = (typeof PRODUCTS)[number];

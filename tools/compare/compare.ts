@@ -13,7 +13,7 @@ import { nyxFrom } from './nyx.ts';
 import { PACEMAKER } from './pacemaker.ts';
 import type { Product } from './product.ts';
 import { SCENARIOS, type Scenario } from './scenarios.ts';
-import { type Outcome, TestBed } from './test-bed.ts';
+import { type Outcome, Testbed } from './testbed.ts';
 
 const HELP = `pnpm compare pacemaker [OPTION...] [SCENARIO...]: run scenarios on Nyx and Pacemaker, and compare them
 
@@ -40,11 +40,11 @@ function exit(status: number, message: string): never {
 
 async function runAll(product: Product, scenarios: readonly Named[]): Promise<void> {
   const parent = mkdtempSync(join(tmpdir(), 'nyx-compare-'));
-  const bed = new TestBed(new LabDirectory(join(parent, 'lab')), product);
+  const testbed = new Testbed(new LabDirectory(join(parent, 'lab')), product);
   try {
     for (const [name, scenario] of scenarios) {
       const startedMs = performance.now();
-      const outcome = await bed.run(scenario);
+      const outcome = await testbed.run(scenario);
       const file = fileOf(product.name, name);
       mkdirSync(dirname(file), { recursive: true });
       writeFileSync(file, JSON.stringify(outcome));
@@ -52,7 +52,7 @@ async function runAll(product: Product, scenarios: readonly Named[]): Promise<vo
       process.stderr.write(`${product.name} ran ${name} in ${seconds} s${outcome.error ? `: ${outcome.error}` : ''}\n`);
     }
   } finally {
-    await bed.end();
+    await testbed.end();
     rmSync(parent, { recursive: true, force: true });
   }
 }

@@ -17,7 +17,7 @@ import {
   unstandby,
   until,
 } from './steps.ts';
-import type { Step } from './test-bed.ts';
+import type { Step } from './testbed.ts';
 
 export interface Scenario {
   readonly shape: Shape;

@@ -3,7 +3,7 @@ import { DEADLINE_MS, waitFor } from '../lab/deadline.ts';
 import type { AgentFault, Target } from '../lab/logging-agent.ts';
 import { type OperationRun, runsOf } from './operation-runs.ts';
 import { splitReference } from './shape.ts';
-import type { Step, Trial } from './test-bed.ts';
+import type { Step, Trial } from './testbed.ts';
 
 /** How long a held operation continues after the event, so that a product that does not wait for it is caught. */
 const OVERLAP_SECONDS = 2;

@@ -3,7 +3,7 @@
  * limited duration.
  */
 
-import type { RingBed } from '../../packages/membership/bench/bed.ts';
+import type { RingTestbed } from '../../packages/membership/bench/testbed.ts';
 import type { SeededNumbers } from '../lab/seeded-numbers.ts';
 
 /** A ring process that can be paused, resumed, killed and restarted. */
@@ -21,7 +21,7 @@ export interface Fault {
 }
 
 /** Returns the next random fault. */
-export function drawFault(random: SeededNumbers, bed: RingBed, nodes: readonly SoakNode[]): Fault {
+export function drawFault(random: SeededNumbers, testbed: RingTestbed, nodes: readonly SoakNode[]): Fault {
   const index = random.below(nodes.length);
   const other = (index + 1 + random.below(nodes.length - 1)) % nodes.length;
   const node = nodes[index] as SoakNode;
@@ -32,22 +32,22 @@ export function drawFault(random: SeededNumbers, bed: RingBed, nodes: readonly S
       return {
         words: `${name} loses all links for ${forMs} ms`,
         forMs,
-        strike: () => bed.setPorts(index, 'down'),
-        revert: () => bed.setPorts(index, 'up'),
+        strike: () => testbed.setPorts(index, 'down'),
+        revert: () => testbed.setPorts(index, 'up'),
       };
     case 1: {
       const link = random.below(2);
       return {
         words: `${name} loses link ${link} for ${forMs} ms`,
         forMs,
-        strike: () => bed.setPorts(index, 'down', link),
-        revert: () => bed.setPorts(index, 'up', link),
+        strike: () => testbed.setPorts(index, 'down', link),
+        revert: () => testbed.setPorts(index, 'up', link),
       };
     }
     case 2:
-      return losing(bed, index, other, 100, forMs);
+      return losing(testbed, index, other, 100, forMs);
     case 3:
-      return losing(bed, index, other, random.between(5, 50), forMs);
+      return losing(testbed, index, other, random.between(5, 50), forMs);
     case 4: {
       const percent = random.between(2, 30);
       const all = nodes.map((_, each) => each);
@@ -55,10 +55,10 @@ export function drawFault(random: SeededNumbers, bed: RingBed, nodes: readonly S
         words: `${percent} % of all packets are lost for ${forMs} ms`,
         forMs,
         strike: () => {
-          for (const to of all) for (const from of all) if (from !== to) bed.lose(from, to, percent);
+          for (const to of all) for (const from of all) if (from !== to) testbed.lose(from, to, percent);
         },
         revert: () => {
-          for (const to of all) bed.loseNothing(to);
+          for (const to of all) testbed.loseNothing(to);
         },
       };
     }
@@ -81,11 +81,11 @@ export function drawFault(random: SeededNumbers, bed: RingBed, nodes: readonly S
   }
 }
 
-function losing(bed: RingBed, from: number, to: number, percent: number, forMs: number): Fault {
+function losing(testbed: RingTestbed, from: number, to: number, percent: number, forMs: number): Fault {
   return {
     words: `${percent} % of packets from node ${from + 1} to node ${to + 1} are lost for ${forMs} ms`,
     forMs,
-    strike: () => bed.lose(from, to, percent),
-    revert: () => bed.loseNothing(to),
+    strike: () => testbed.lose(from, to, percent),
+    revert: () => testbed.loseNothing(to),
   };
 }

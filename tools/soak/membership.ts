@@ -13,8 +13,8 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { RingBed } from '../../packages/membership/bench/bed.ts';
 import type { RingNodeArguments } from '../../packages/membership/bench/ring-node.ts';
+import { RingTestbed } from '../../packages/membership/bench/testbed.ts';
 import { SeededNumbers } from '../lab/seeded-numbers.ts';
 import type { ClientLine } from './client.ts';
 import { drawFault, type SoakNode } from './faults.ts';
@@ -38,7 +38,7 @@ const LAST_MESSAGES = 20;
 const pathOf = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
 const RING_NODE = pathOf('../../packages/membership/bench/ring-node.ts');
 const directory = mkdtempSync(join(tmpdir(), 'nyx-soak-'));
-const bed = new RingBed(nodeCount);
+const testbed = new RingTestbed(nodeCount);
 const check = new OrderCheck();
 
 /** Calls `onLine` for each JSON line that the process prints. */
@@ -60,7 +60,7 @@ class RingProcess implements SoakNode {
   constructor(index: number) {
     this.#arguments = {
       index,
-      addresses: bed.addresses,
+      addresses: testbed.addresses,
       directory,
       timing: 'default',
       isMulticast: false,
@@ -74,7 +74,7 @@ class RingProcess implements SoakNode {
 
   start(): void {
     this.starts += 1;
-    const words = ['netns', 'exec', bed.namespace(this.#arguments.index), process.execPath, RING_NODE];
+    const words = ['netns', 'exec', testbed.namespace(this.#arguments.index), process.execPath, RING_NODE];
     const child = spawn('ip', [...words, JSON.stringify(this.#arguments)], { stdio: ['ignore', 'ignore', 'inherit'] });
     this.#process = child;
     child.on('exit', (code, signal) => {
@@ -121,7 +121,7 @@ function startClient(name: string, ring: RingProcess): void {
 function removeAll(): void {
   for (const child of clients) child.kill('SIGKILL');
   for (const ring of rings) ring.signal('SIGKILL');
-  bed.remove();
+  testbed.remove();
   rmSync(directory, { recursive: true, force: true });
 }
 
@@ -130,7 +130,7 @@ async function strikeFaults(untilMs: number): Promise<number> {
   let faults = 0;
   while (performance.now() < untilMs && check.violations.length === 0) {
     await delay(random.between(50, 2500));
-    const fault = drawFault(random, bed, rings);
+    const fault = drawFault(random, testbed, rings);
     faults += 1;
     console.error(`${(performance.now() / 1000).toFixed(1)} s: ${fault.words}`);
     fault.strike();

@@ -1,19 +1,19 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { Agents } from '../src/index.ts';
-import { AgentBed } from './agent-bed.ts';
+import { AgentFixture } from './agent-fixture.ts';
 
 const LIBRARY = '/usr/lib/ocf/lib/heartbeat';
 const DEADLINE = { timeout: 30_000 };
-let bed: AgentBed;
+let fixture: AgentFixture;
 let agents: Agents;
 let lines: string[];
 beforeEach(() => {
-  bed = new AgentBed();
+  fixture = new AgentFixture();
   lines = [];
-  agents = bed.agents({ onAgentLog: ({ level, message }) => lines.push(`${level} ${message}`) });
+  agents = fixture.agents({ onAgentLog: ({ level, message }) => lines.push(`${level} ${message}`) });
 });
-afterEach(() => bed.close());
+afterEach(() => fixture.close());
 
 test.skipIf(!existsSync(`${LIBRARY}/OCF_Functions.pm`)).each([
   [
@@ -29,37 +29,37 @@ test.skipIf(!existsSync(`${LIBRARY}/OCF_Functions.pm`)).each([
     `#!/usr/bin/perl -I${LIBRARY}\nuse OCF_Functions; ocf_log('debug', 'hidden'); ocf_log('warn', 'ERROR: quoted'); ocf_log('err', 'behind')`,
   ],
 ])('logs the messages of a successful %s monitor with their levels', async (_language, script) => {
-  writeFileSync(bed.ocfAgent('Replica', ''), `${script}\n`);
-  agents.executor.scheduleRecurring(bed.request('Replica', 'monitor', { intervalMs: 60_000 }));
+  writeFileSync(fixture.ocfAgent('Replica', ''), `${script}\n`);
+  agents.executor.scheduleRecurring(fixture.request('Replica', 'monitor', { intervalMs: 60_000 }));
   await expect.poll(() => lines, DEADLINE).toEqual(['warn ERROR: quoted', 'error behind']);
 });
 
 test('logs while the agent still runs, without secrets and control characters', async () => {
-  bed.ocfAgent(
+  fixture.ocfAgent(
     'Leaky',
     `printf open; /bin/echo sesame; printf 'open\\033[0msesame\\r<0>x\\n'; echo "$OCF_RESKEY_key"; exec tail -f /dev/null`,
   );
   const parameters = { password: 'opensesame', key: 'first\nsecond' };
-  void agents.executor.execute(bed.request('Leaky', 'stop', { parameters, secretParameters: ['key'] }));
+  void agents.executor.execute(fixture.request('Leaky', 'stop', { parameters, secretParameters: ['key'] }));
   await expect
     .poll(() => lines, DEADLINE)
     .toEqual(['info ********', 'info ********\ufffd<0>x', 'info ********', 'info ********']);
 });
 
 test('omits every line of a private key', async () => {
-  bed.ocfAgent(
+  fixture.ocfAgent(
     'Keyed',
     `printf '%s\\n' '-----BEGIN EC PRIVATE KEY-----' abcd ef== '-----END EC PRIVATE KEY-----' done`,
   );
-  await agents.executor.execute(bed.request('Keyed', 'stop'));
+  await agents.executor.execute(fixture.request('Keyed', 'stop'));
   expect(lines).toEqual(['info (a private key was omitted)', 'info done', 'info ok']);
 });
 
 test('counts every line of a flood, and still logs errors and other operations', async () => {
-  bed.ocfAgent('Verbose', '[ "$1" = stop ] && exec printf stopping; seq 200000; echo "ERROR: full"');
-  agents.executor.scheduleRecurring(bed.request('Verbose', 'monitor', { intervalMs: 60_000 }));
+  fixture.ocfAgent('Verbose', '[ "$1" = stop ] && exec printf stopping; seq 200000; echo "ERROR: full"');
+  agents.executor.scheduleRecurring(fixture.request('Verbose', 'monitor', { intervalMs: 60_000 }));
   await expect.poll(() => lines.length, DEADLINE).toBe(32);
-  await agents.executor.execute(bed.request('Verbose', 'stop'));
+  await agents.executor.execute(fixture.request('Verbose', 'stop'));
   const summary = "warn the rate limit suppressed 199970 of the agent's lines";
   expect(lines.slice(29)).toEqual(['info 30', 'error full', summary, 'info stopping', 'info ok']);
 });

@@ -5,7 +5,7 @@ import { inSteps, keepMessagesAsData, t } from '@nyx/foundation';
 import { inLanguage } from '@nyx/foundation/language';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import type { AlertAddress, AlertPayload, Delivery } from '../src/index.ts';
-import { AgentBed } from './agent-bed.ts';
+import { AgentFixture } from './agent-fixture.ts';
 
 const PAYLOAD: AlertPayload = {
   cluster: 'nyx',
@@ -19,13 +19,13 @@ const PAYLOAD: AlertPayload = {
   data: { action: 'off', device: 'power-primary' },
 };
 
-let bed: AgentBed;
+let fixture: AgentFixture;
 let server: Server;
 let status = 200;
 const posts: unknown[] = [];
 
 beforeEach(async () => {
-  bed = new AgentBed();
+  fixture = new AgentFixture();
   status = 200;
   posts.length = 0;
   server = createServer((incoming, answer) => {
@@ -43,18 +43,18 @@ beforeEach(async () => {
 afterEach(async () => {
   server.closeAllConnections();
   await new Promise((resolve) => server.close(resolve));
-  await bed.close();
+  await fixture.close();
 });
 
 const webhook = (): string => `http://127.0.0.1:${(server.address() as AddressInfo).port}/hooks/opensesame`;
 
 const send = (address: AlertAddress, payload = PAYLOAD): Promise<Delivery> =>
-  bed.agents({ mailProgram: bed.path('sendmail') }).alerts.send({ address, payload, timeoutMs: 20_000 });
+  fixture.agents({ mailProgram: fixture.path('sendmail') }).alerts.send({ address, payload, timeoutMs: 20_000 });
 
 const decoded = (base64: string): string => Buffer.from(base64, 'base64').toString();
 
 const program = (script: string): Extract<AlertAddress, { to: 'ocf' }> => {
-  const path = bed.initScript('alert', script);
+  const path = fixture.initScript('alert', script);
   return { to: 'ocf', program: path, recipient: 'ops', parameters: { secret_key: 'opensesame' }, user: null };
 };
 
@@ -101,19 +101,19 @@ test('service alerts omit the alert kind and event number, so that they read wel
   const back: AlertPayload = { ...PAYLOAD, kind: 'service-back', text };
   await send({ to: 'mattermost', webhook: webhook() }, back);
   expect(posts).toMatchObject([{ attachments: [{ title: 'nyx', text, fallback: `nyx: ${text}` }] }]);
-  bed.program('sendmail', `cat > ${bed.path('mail')}`);
+  fixture.program('sendmail', `cat > ${fixture.path('mail')}`);
   await send({ to: 'mail', recipients: ['root'] }, back);
-  expect(bed.read('mail')).toContain(`Subject: Nyx nyx: ${text}\n`);
+  expect(fixture.read('mail')).toContain(`Subject: Nyx nyx: ${text}\n`);
 });
 
 test('every kind of recipient gets the time of the event and the link to the console', async () => {
   const payload = { ...PAYLOAD, text: 'fenced', consoleUrl: 'https://beta:2224/' };
-  bed.program('sendmail', `cat > ${bed.path('mail')}`);
+  fixture.program('sendmail', `cat > ${fixture.path('mail')}`);
   await send({ to: 'webhook', webhook: webhook() }, payload);
   await send({ to: 'mattermost', webhook: webhook() }, payload);
   await send({ to: 'mail', recipients: ['root'] }, payload);
-  await send(program(`env > ${bed.path('environment')}`), payload);
-  for (const received of [posts[0], posts[1], bed.read('mail'), bed.read('environment')])
+  await send(program(`env > ${fixture.path('environment')}`), payload);
+  for (const received of [posts[0], posts[1], fixture.read('mail'), fixture.read('environment')])
     for (const part of ['18:00:01', payload.consoleUrl]) expect(JSON.stringify(received)).toContain(part);
 });
 
@@ -131,15 +131,15 @@ test("sends mail through the host's sendmail and reports its errors", async () =
   expect(await send({ to: 'mail', recipients })).toMatchObject({
     reason: expect.stringContaining('is missing or not executable'),
   });
-  bed.program('sendmail', `printf '%s\n' "$@" > ${bed.path('arguments')}; cat > ${bed.path('mail')}`);
+  fixture.program('sendmail', `printf '%s\n' "$@" > ${fixture.path('arguments')}; cat > ${fixture.path('mail')}`);
   expect(await send({ to: 'mail', recipients })).toEqual({ delivered: true });
-  expect(bed.read('arguments').trim().split('\n')).toEqual(['-i', '--', ...recipients]);
-  const [head = '', body = ''] = bed.read('mail').split('\n\n');
+  expect(fixture.read('arguments').trim().split('\n')).toEqual(['-i', '--', ...recipients]);
+  const [head = '', body = ''] = fixture.read('mail').split('\n\n');
   expect(head.split('\n')).toContain('To: root, ops@example.org');
   // The dash in the text is not ASCII, so the header must be encoded.
   expect(head).toMatch(/^[\x20-\x7e\n]*$/);
   expect(decoded(body).split('\r\n')[0]).toBe(PAYLOAD.text);
-  bed.program('sendmail', 'echo "sendmail: fatal: the queue is full" >&2; exit 75');
+  fixture.program('sendmail', 'echo "sendmail: fatal: the queue is full" >&2; exit 75');
   expect(await send({ to: 'mail', recipients })).toMatchObject({
     reason: expect.stringContaining('the queue is full'),
   });
@@ -152,7 +152,7 @@ test("writes the text, title and subject in the recipient's language, in a mail 
     text: t`fencing of ${'nyx-primary'} using ${'power-primary'} failed: ${'Unable to connect'}`,
   };
   const text = 'power-primary による nyx-primary のフェンシングに失敗しました: Unable to connect';
-  const { alerts } = bed.agents({ mailProgram: bed.path('sendmail') });
+  const { alerts } = fixture.agents({ mailProgram: fixture.path('sendmail') });
   const sendJapanese = (address: AlertAddress) =>
     alerts.send({ address, payload, timeoutMs: 20_000, localize: (render) => inLanguage('ja', render) });
   await sendJapanese({ to: 'webhook', webhook: webhook() });
@@ -161,18 +161,18 @@ test("writes the text, title and subject in the recipient's language, in a mail 
     { ...payload, text },
     { attachments: [{ title: 'Nyx: フェンシング', text: `nyx: ${text} (イベント 812)` }] },
   ]);
-  bed.program('sendmail', `cat > ${bed.path('mail')}`);
+  fixture.program('sendmail', `cat > ${fixture.path('mail')}`);
   await sendJapanese({ to: 'mail', recipients: ['root'] });
-  expect(bed.read('mail')).toMatch(/^([\x20-\x7e]{0,76}\n)+$/);
-  const [head = '', body = ''] = bed.read('mail').split('\n\n');
+  expect(fixture.read('mail')).toMatch(/^([\x20-\x7e]{0,76}\n)+$/);
+  const [head = '', body = ''] = fixture.read('mail').split('\n\n');
   const subject = [...head.matchAll(/=\?UTF-8\?B\?(.*)\?=/g)].map(([, word = '']) => decoded(word)).join('');
   expect(subject).toBe(`Nyx nyx: フェンシング: ${text}`);
   expect(decoded(body)).toContain(`${text}\r\n\r\nクラスタ: nyx\r\n`);
 });
 
 test('passes the event and the parameters to an alert agent in its environment', async () => {
-  expect(await send(program(`env > ${bed.path('environment')}; exit 1`))).toEqual({ delivered: true });
-  const environment = bed.read('environment').split('\n');
+  expect(await send(program(`env > ${fixture.path('environment')}; exit 1`))).toEqual({ delivered: true });
+  const environment = fixture.read('environment').split('\n');
   expect(environment).toEqual(
     expect.arrayContaining([
       'CRM_alert_kind=fencing',
@@ -190,8 +190,8 @@ test('passes the event and the parameters to an alert agent in its environment',
 test('passes the actual and the expected exit code of an operation to an alert agent', async () => {
   const data = { operation: 'monitor', intervalMs: 10_000, exitCode: 7, expectedExitCode: 0, durationMs: 12.4 };
   const failed: AlertPayload = { ...PAYLOAD, kind: 'failure', resource: 'web', data };
-  await send(program(`env > ${bed.path('environment')}`), failed);
-  const environment = bed.read('environment').split('\n');
+  await send(program(`env > ${fixture.path('environment')}`), failed);
+  const environment = fixture.read('environment').split('\n');
   expect(environment).toEqual(
     expect.arrayContaining([
       'CRM_alert_kind=resource',
@@ -206,18 +206,18 @@ test('passes the actual and the expected exit code of an operation to an alert a
 });
 
 test('reports an alert as undelivered if its agent cannot be run', async () => {
-  const missing = { ...program('exit 0'), program: bed.path('nothing') };
+  const missing = { ...program('exit 0'), program: fixture.path('nothing') };
   expect(await send(missing)).toMatchObject({ reason: expect.stringContaining('is missing or not executable') });
   const stranger = { ...program('exit 0'), user: 'nyx-nobody-at-all' };
   expect(await send(stranger)).toEqual({ delivered: false, reason: 'this host has no user nyx-nobody-at-all' });
 });
 
 test.skipIf(process.getuid?.() !== 0)('runs an alert agent as the configured user', async () => {
-  const script = `id -un > ${bed.path('user')}`;
-  bed.program('user', '', 0o666);
+  const script = `id -un > ${fixture.path('user')}`;
+  fixture.program('user', '', 0o666);
   const agent = { ...program(script), user: 'nobody' };
   expect(await send(agent)).toMatchObject({ delivered: false, reason: expect.stringContaining('126') });
-  chmodSync(bed.directory, 0o755);
+  chmodSync(fixture.directory, 0o755);
   expect(await send(agent)).toEqual({ delivered: true });
-  expect(bed.read('user')).toBe('nobody\n');
+  expect(fixture.read('user')).toBe('nobody\n');
 });

@@ -81,8 +81,8 @@ const sh = (shell: string): Step => ({ shell });
 /** Runs a stop during which `instead` runs in place of `ip address delete`. It finds the real program as `/run/ip`. */
 const stopWithDeletion = (instead: string): readonly Step[] => [
   sh(`real=$(realpath $(command -v ip)); cp $real /run/ip
-    printf '#!/bin/sh\ncase "$*" in *" delete "*) ${instead};; *) exec /run/ip "$@";; esac\n' >$BED/ip
-    chmod +x $BED/ip; mount --bind $BED/ip $real`),
+    printf '#!/bin/sh\ncase "$*" in *" delete "*) ${instead};; *) exec /run/ip "$@";; esac\n' >$FIXTURE/ip
+    chmod +x $FIXTURE/ip; mount --bind $FIXTURE/ip $real`),
   'stop',
   sh('umount --lazy $(realpath $(command -v ip)); rm /run/ip'),
 ];
@@ -336,98 +336,103 @@ const INTERFACE_ROWS: readonly Behaviour[] = [
   }),
 ];
 
-const MOUNTS = 'cut -d" " -f5 /proc/self/mountinfo | grep "^$BED/" || true';
+const MOUNTS = 'cut -d" " -f5 /proc/self/mountinfo | grep "^$FIXTURE/" || true';
 const mount = (title: string, rest: Omit<Behaviour, 'title' | 'agent' | 'look'>): Behaviour => ({
   title,
   agent: 'Filesystem',
   look: MOUNTS,
   ...rest,
 });
-const BIND = { device: '$BED/source', directory: '$BED/target', fstype: 'none', options: 'bind' };
-const MEMORY = { device: 'tmpfs', directory: '$BED/target', fstype: 'tmpfs', options: 'size=1m' };
+const BIND = { device: '$FIXTURE/source', directory: '$FIXTURE/target', fstype: 'none', options: 'bind' };
+const MEMORY = { device: 'tmpfs', directory: '$FIXTURE/target', fstype: 'tmpfs', options: 'size=1m' };
 const SLEEPER = 'sleep 600 >/dev/null 2>&1 &';
 /** Starts a process in a new mount namespace, where it first runs `command`. */
 const inOtherNamespace = (propagation: 'private' | 'slave', command = 'true'): Step =>
-  sh(`unshare --mount --propagation ${propagation} sh -ec '${command}; touch $BED/ready; exec sleep 600' >/dev/null 2>&1 &
-    until rm $BED/ready; do sleep 0.02; done`);
+  sh(`unshare --mount --propagation ${propagation} sh -ec '${command}; touch $FIXTURE/ready; exec sleep 600' >/dev/null 2>&1 &
+    until rm $FIXTURE/ready; do sleep 0.02; done`);
 
 /** Starts a process in the mount that survives SIGTERM, and writes a line for each. */
-const COUNTS_SIGNALS = sh(`rm -f $BED/signals; cd $BED/target
-  perl -e '$SIG{TERM} = sub { syswrite LOG, "\\n" }; open LOG, ">", shift; sleep 1 for 1..600' $BED/signals >/dev/null 2>&1 &
-  until [ -e $BED/signals ]; do sleep 0.02; done`);
+const COUNTS_SIGNALS = sh(`rm -f $FIXTURE/signals; cd $FIXTURE/target
+  perl -e '$SIG{TERM} = sub { syswrite LOG, "\\n" }; open LOG, ">", shift; sleep 1 for 1..600' $FIXTURE/signals >/dev/null 2>&1 &
+  until [ -e $FIXTURE/signals ]; do sleep 0.02; done`);
 
 const MOUNT_ROWS: readonly Behaviour[] = [
   mount('a bind mount', { parameters: BIND, ...FULL_LIFECYCLE, isShared: true }),
   mount('a tmpfs', { parameters: MEMORY, ...LIFECYCLE }),
   mount('a mount point that must be created', {
-    parameters: { ...BIND, directory: '$BED/made/later' },
+    parameters: { ...BIND, directory: '$FIXTURE/made/later' },
     ...LIFECYCLE,
   }),
-  mount('a mount point behind a symbolic link', { parameters: { ...BIND, directory: '$BED/link' }, ...LIFECYCLE }),
-  mount('no device', { parameters: { directory: '$BED/target' }, steps: FAILED_START, exitCodes: [6, 6, 6] }),
+  mount('a mount point behind a symbolic link', { parameters: { ...BIND, directory: '$FIXTURE/link' }, ...LIFECYCLE }),
+  mount('no device', { parameters: { directory: '$FIXTURE/target' }, steps: FAILED_START, exitCodes: [6, 6, 6] }),
   mount('a directory that does not exist', {
-    parameters: { ...BIND, device: '$BED/nothing' },
+    parameters: { ...BIND, device: '$FIXTURE/nothing' },
     steps: FAILED_START,
     exitCodes: [1, 7, 0],
   }),
   mount('a disk that does not exist', {
-    parameters: { device: '/dev/nothing', directory: '$BED/target', fstype: 'ext4' },
+    parameters: { device: '/dev/nothing', directory: '$FIXTURE/target', fstype: 'ext4' },
     steps: FAILED_START,
     exitCodes: [5, 7, 0],
     handsOver: true,
   }),
   mount('a mount point that is a file', {
-    parameters: { ...BIND, directory: '$BED/file' },
+    parameters: { ...BIND, directory: '$FIXTURE/file' },
     steps: FAILED_START,
     exitCodes: [5, 7, 0],
     handsOver: true,
   }),
   mount('any mount at the directory counts as the resource', {
     parameters: BIND,
-    steps: [sh('mount -t tmpfs other $BED/target'), 'monitor', 'start', 'stop', 'monitor'],
+    steps: [sh('mount -t tmpfs other $FIXTURE/target'), 'monitor', 'start', 'stop', 'monitor'],
     exitCodes: [0, 0, 0, 7],
   }),
   mount('a mount that was removed outside the cluster', {
     parameters: BIND,
-    steps: ['start', sh('umount $BED/target'), 'monitor', 'stop'],
+    steps: ['start', sh('umount $FIXTURE/target'), 'monitor', 'stop'],
     exitCodes: [0, 7, 0],
   }),
   mount('something else is mounted below it', {
     parameters: BIND,
-    steps: ['start', sh('mkdir -p $BED/target/below; mount -t tmpfs below $BED/target/below'), 'stop', 'monitor'],
+    steps: [
+      'start',
+      sh('mkdir -p $FIXTURE/target/below; mount -t tmpfs below $FIXTURE/target/below'),
+      'stop',
+      'monitor',
+    ],
     exitCodes: [0, 0, 7],
     handsOver: true,
   }),
   mount('a start would hide a mount below the mount point', {
     parameters: BIND,
-    steps: [sh('mkdir -p $BED/target/below; mount -t tmpfs below $BED/target/below'), ...FAILED_START],
+    steps: [sh('mkdir -p $FIXTURE/target/below; mount -t tmpfs below $FIXTURE/target/below'), ...FAILED_START],
     exitCodes: [6, 7, 0],
     handsOver: true,
   }),
   mount('another file system is mounted over it', {
     parameters: BIND,
-    steps: ['start', sh('mount -t tmpfs over $BED/target'), 'stop', 'monitor'],
+    steps: ['start', sh('mount -t tmpfs over $FIXTURE/target'), 'stop', 'monitor'],
     exitCodes: [0, 0, 7],
     handsOver: true,
   }),
   mount('a process uses the mount and is killed', {
     parameters: MEMORY,
-    steps: ['start', sh(`cd $BED/target; ${SLEEPER}`), 'stop', 'monitor'],
+    steps: ['start', sh(`cd $FIXTURE/target; ${SLEEPER}`), 'stop', 'monitor'],
     exitCodes: [0, 0, 7],
     handsOver: true,
   }),
   mount('a process that ignores SIGTERM is killed after a few signals', {
     parameters: MEMORY,
-    steps: ['start', COUNTS_SIGNALS, 'stop', sh('[ $(wc -l <$BED/signals) -le 4 ]')],
+    steps: ['start', COUNTS_SIGNALS, 'stop', sh('[ $(wc -l <$FIXTURE/signals) -le 4 ]')],
     exitCodes: [0, 0],
     handsOver: true,
   }),
   mount('a bind mount is in use, and other users of its file system survive', {
     parameters: BIND,
     steps: [
-      sh(`mount -t tmpfs var $BED/source; cd $BED/source; ${SLEEPER}`),
+      sh(`mount -t tmpfs var $FIXTURE/source; cd $FIXTURE/source; ${SLEEPER}`),
       'start',
-      sh('cd $BED/target; sleep 601 >/dev/null 2>&1 &'),
+      sh('cd $FIXTURE/target; sleep 601 >/dev/null 2>&1 &'),
       'stop',
       sh('pgrep -f "^sleep 600"'),
     ],
@@ -445,25 +450,25 @@ const MOUNT_ROWS: readonly Behaviour[] = [
 /**
  * `$DISK` is a block device with an ext4 file system labeled `$LABEL`. Its image file is on the file system `$STORE`.
  */
-const DISK = { device: '$DISK', directory: '$BED/target', fstype: 'ext4' };
-const BIND_ELSEWHERE = sh('mkdir -p $BED/target/export; mount --bind $BED/target/export $BED/source');
-const UNMOUNT_LAZILY = sh(`cd $BED/target; ${SLEEPER} umount --lazy $BED/target`);
+const DISK = { device: '$DISK', directory: '$FIXTURE/target', fstype: 'ext4' };
+const BIND_ELSEWHERE = sh('mkdir -p $FIXTURE/target/export; mount --bind $FIXTURE/target/export $FIXTURE/source');
+const UNMOUNT_LAZILY = sh(`cd $FIXTURE/target; ${SLEEPER} umount --lazy $FIXTURE/target`);
 const FAILING_STOP: Step = { action: 'stop', timeoutMs: 2000 };
 const END_SLEEPERS = sh('pkill -f "^sleep 600"');
-const SECOND = { ...DISK, directory: '$BED/source' };
+const SECOND = { ...DISK, directory: '$FIXTURE/source' };
 
 const DISK_ROWS: readonly Behaviour[] = [
   mount('a disk', { parameters: DISK, ...FULL_LIFECYCLE, isShared: true }),
   mount('another file system is mounted instead of the disk', {
     parameters: DISK,
-    steps: [sh('mount -t tmpfs other $BED/target'), 'monitor', 'start', 'stop'],
+    steps: [sh('mount -t tmpfs other $FIXTURE/target'), 'monitor', 'start', 'stop'],
     exitCodes: [0, 0, 0],
     exitCodesIn: { '4.16': [7, 6, 0] },
     handsOver: true,
   }),
   mount('another file system is mounted over the disk', {
     parameters: DISK,
-    steps: ['start', sh('mount -t tmpfs over $BED/target'), 'stop', sh('! grep $DISK /proc/self/mountinfo')],
+    steps: ['start', sh('mount -t tmpfs over $FIXTURE/target'), 'stop', sh('! grep $DISK /proc/self/mountinfo')],
     exitCodes: [0, 0],
     handsOver: true,
   }),
@@ -478,16 +483,18 @@ const DISK_ROWS: readonly Behaviour[] = [
     steps: [
       'start',
       BIND_ELSEWHERE,
-      sh('mkdir -p $BED/source/inner; mount --make-private $BED/source; mount -t tmpfs inner $BED/source/inner'),
+      sh(
+        'mkdir -p $FIXTURE/source/inner; mount --make-private $FIXTURE/source; mount -t tmpfs inner $FIXTURE/source/inner',
+      ),
       'stop',
-      sh('! grep -e $DISK -e $BED/source /proc/self/mountinfo'),
+      sh('! grep -e $DISK -e $FIXTURE/source /proc/self/mountinfo'),
     ],
     exitCodes: [0, 0],
     handsOver: true,
   }),
   mount('only a bind mount is left, across a manager restart', {
     parameters: DISK,
-    steps: ['start', BIND_ELSEWHERE, sh('umount $BED/target'), 'restart the manager', 'monitor', 'stop', 'monitor'],
+    steps: ['start', BIND_ELSEWHERE, sh('umount $FIXTURE/target'), 'restart the manager', 'monitor', 'stop', 'monitor'],
     exitCodes: [0, 1, 0, 7],
   }),
   mount('only a bind mount is left, and the path of the device has vanished', {
@@ -496,7 +503,7 @@ const DISK_ROWS: readonly Behaviour[] = [
       sh('cp -a $DISK $DISK.renamed'),
       'start',
       BIND_ELSEWHERE,
-      sh('umount $BED/target; rm $DISK.renamed'),
+      sh('umount $FIXTURE/target; rm $DISK.renamed'),
       'monitor',
       'stop',
       sh('! grep $DISK /proc/self/mountinfo'),
@@ -507,8 +514,8 @@ const DISK_ROWS: readonly Behaviour[] = [
     parameters: DISK,
     steps: [
       'start',
-      sh(`rm -f $BED/target/socket; "$NODE" -e "net.createServer().listen('$BED/target/socket')" >/dev/null 2>&1 &
-        until [ -S $BED/target/socket ]; do sleep 0.02; done`),
+      sh(`rm -f $FIXTURE/target/socket; "$NODE" -e "net.createServer().listen('$FIXTURE/target/socket')" >/dev/null 2>&1 &
+        until [ -S $FIXTURE/target/socket ]; do sleep 0.02; done`),
       'stop',
     ],
     exitCodes: [0, 0],
@@ -518,8 +525,8 @@ const DISK_ROWS: readonly Behaviour[] = [
     parameters: DISK,
     steps: [
       'start',
-      inOtherNamespace('private', 'umount $BED/target; mount -t tmpfs own $BED/target; cd $BED/target'),
-      sh('cd $BED/target; sleep 601 >/dev/null 2>&1 &'),
+      inOtherNamespace('private', 'umount $FIXTURE/target; mount -t tmpfs own $FIXTURE/target; cd $FIXTURE/target'),
+      sh('cd $FIXTURE/target; sleep 601 >/dev/null 2>&1 &'),
       'stop',
       sh('pgrep -f "^sleep 600"'),
     ],
@@ -527,20 +534,20 @@ const DISK_ROWS: readonly Behaviour[] = [
     handsOver: true,
   }),
   mount('a service with PrivateTmp has a propagated copy', {
-    parameters: { ...DISK, directory: '$BED/source/data' },
-    steps: [sh('mount -t tmpfs --make-shared root $BED/source'), 'start', inOtherNamespace('slave'), 'stop'],
+    parameters: { ...DISK, directory: '$FIXTURE/source/data' },
+    steps: [sh('mount -t tmpfs --make-shared root $FIXTURE/source'), 'start', inOtherNamespace('slave'), 'stop'],
     exitCodes: [0, 0],
   }),
   mount('the host has mounted the disk elsewhere, and the resource never ran', {
     parameters: DISK,
-    steps: [sh('mount $DISK $BED/source'), 'monitor', 'stop', sh('mountpoint $BED/source')],
+    steps: [sh('mount $DISK $FIXTURE/source'), 'monitor', 'stop', sh('mountpoint $FIXTURE/source')],
     exitCodes: [7, 0],
   }),
   mount('a program has opened the disk exclusively, and the resource cannot start', {
     parameters: DISK,
     steps: [
-      sh(`"$NODE" -e "fs.openSync('$DISK', fs.constants.O_EXCL); fs.writeFileSync('$BED/ready', ''); setInterval(Date, 1e6)" >/dev/null 2>&1 &
-        until rm $BED/ready; do sleep 0.02; done`),
+      sh(`"$NODE" -e "fs.openSync('$DISK', fs.constants.O_EXCL); fs.writeFileSync('$FIXTURE/ready', ''); setInterval(Date, 1e6)" >/dev/null 2>&1 &
+        until rm $FIXTURE/ready; do sleep 0.02; done`),
       ...FAILED_START,
     ],
     exitCodes: [1, 7, 0],
@@ -585,20 +592,20 @@ const HIDDEN_DISK_ROWS: readonly Behaviour[] = [
   },
   mount('only another namespace has the disk mounted, and the resource never ran', {
     parameters: DISK,
-    steps: [inOtherNamespace('private', 'mount $DISK $BED/source'), FAILING_STOP, END_SLEEPERS, 'stop'],
+    steps: [inOtherNamespace('private', 'mount $DISK $FIXTURE/source'), FAILING_STOP, END_SLEEPERS, 'stop'],
     exitCodes: [1, 0],
     holder: 'sleep',
   }),
   mount('another namespace has a copy of a mount that is gone here', {
     parameters: DISK,
-    steps: ['start', inOtherNamespace('private'), sh('umount $BED/target'), FAILING_STOP, END_SLEEPERS, 'stop'],
+    steps: ['start', inOtherNamespace('private'), sh('umount $FIXTURE/target'), FAILING_STOP, END_SLEEPERS, 'stop'],
     exitCodes: [0, 1, 0],
     holder: 'sleep',
     isBuiltInOnly: true,
   }),
   mount('a process that must not be killed has a file open', {
     parameters: { ...DISK, force_unmount: 'false' },
-    steps: ['start', sh(`exec 3>$BED/target/open; ${SLEEPER}`), FAILING_STOP, END_SLEEPERS, 'stop'],
+    steps: ['start', sh(`exec 3>$FIXTURE/target/open; ${SLEEPER}`), FAILING_STOP, END_SLEEPERS, 'stop'],
     exitCodes: [0, 1, 0],
     holder: 'sleep',
     handsOver: true,
@@ -635,19 +642,19 @@ const HUNG_MONITOR: Step = { action: 'monitor', timeoutMs: 2500 };
 const HUNG_ROWS: readonly Behaviour[] = [
   mount('the mount hangs', {
     parameters: BIND,
-    steps: [hang('$BED/target'), HUNG_MONITOR, END_SLEEPERS, 'stop'],
+    steps: [hang('$FIXTURE/target'), HUNG_MONITOR, END_SLEEPERS, 'stop'],
     exitCodes: [1, 0],
     handsOver: true,
   }),
   {
     title: 'the configuration is on a hung file system for more operations than libuv has threads',
     agent: 'nginx',
-    parameters: { configfile: '$BED/target/nginx.conf' },
+    parameters: { configfile: '$FIXTURE/target/nginx.conf' },
     steps: [
-      hang('$BED/target'),
+      hang('$FIXTURE/target'),
       HUNG_MONITOR,
       ...Array.from({ length: 4 }, (): Step => ({ action: 'monitor', timeoutMs: 200 })),
-      { action: 'monitor', otherResource: { configfile: '$BED/nginx.conf' } },
+      { action: 'monitor', otherResource: { configfile: '$FIXTURE/nginx.conf' } },
     ],
     exitCodes: [1, 1, 1, 1, 1, 7],
     handsOver: true,
@@ -659,81 +666,88 @@ const server = (title: string, rest: Omit<Behaviour, 'title' | 'agent'>): Behavi
   agent: 'nginx',
   ...rest,
 });
-const SITE = { configfile: '$BED/nginx.conf' };
+const SITE = { configfile: '$FIXTURE/nginx.conf' };
 
 const SERVER_ROWS: readonly Behaviour[] = [
   server('a web server', { parameters: SITE, ...FULL_LIFECYCLE, isShared: true }),
   server('a pid file set in an included file', {
-    parameters: { configfile: '$BED/including.conf' },
+    parameters: { configfile: '$FIXTURE/including.conf' },
     ...LIFECYCLE,
   }),
   server('a server started outside the cluster whose pid file is missing', {
     parameters: SITE,
-    steps: [sh('/usr/sbin/nginx -c $BED/nginx.conf; until rm $BED/nginx.pid; do sleep 0.02; done'), 'stop'],
+    steps: [sh('/usr/sbin/nginx -c $FIXTURE/nginx.conf; until rm $FIXTURE/nginx.pid; do sleep 0.02; done'), 'stop'],
     exitCodes: [0],
-    look: 'pgrep -c -f "^nginx: master .* $BED/nginx.conf" || true',
+    look: 'pgrep -c -f "^nginx: master .* $FIXTURE/nginx.conf" || true',
   }),
   // A master process changes its title only after it has written the pid file. A single process never changes it.
   server('a server without a pid file that has not changed its process title', {
     parameters: SITE,
     steps: [
-      sh('/usr/sbin/nginx -c $BED/nginx.conf -g "master_process off;"; until rm $BED/nginx.pid; do sleep 0.02; done'),
+      sh(
+        '/usr/sbin/nginx -c $FIXTURE/nginx.conf -g "master_process off;"; until rm $FIXTURE/nginx.pid; do sleep 0.02; done',
+      ),
       'stop',
     ],
     exitCodes: [0],
-    look: 'pgrep -c -f "^/usr/sbin/nginx -c $BED/nginx.conf" || true',
+    look: 'pgrep -c -f "^/usr/sbin/nginx -c $FIXTURE/nginx.conf" || true',
   }),
   server('a broken configuration', {
-    parameters: { configfile: '$BED/broken.conf' },
+    parameters: { configfile: '$FIXTURE/broken.conf' },
     steps: FAILED_START,
     exitCodes: [5, 7, 0],
   }),
   server('no configuration', {
-    parameters: { configfile: '$BED/none.conf' },
+    parameters: { configfile: '$FIXTURE/none.conf' },
     steps: FAILED_START,
     exitCodes: [6, 7, 0],
     handsOver: true,
   }),
   server('a FIFO as the configuration', {
-    parameters: { configfile: '$BED/fifo' },
-    steps: [sh('mkfifo $BED/fifo'), ...FAILED_START, sh('rm $BED/fifo')],
+    parameters: { configfile: '$FIXTURE/fifo' },
+    steps: [sh('mkfifo $FIXTURE/fifo'), ...FAILED_START, sh('rm $FIXTURE/fifo')],
     exitCodes: [6, 7, 0],
     handsOver: true,
   }),
   ...['mkfifo', 'ln -s /dev/zero'].map((make) =>
     server(`a pid file made by ${make}`, {
       parameters: SITE,
-      steps: [sh(`rm -f $BED/nginx.pid; ${make} $BED/nginx.pid`), 'monitor', 'stop', sh('rm $BED/nginx.pid')],
+      steps: [
+        sh(`rm -f $FIXTURE/nginx.pid; ${make} $FIXTURE/nginx.pid`),
+        'monitor',
+        'stop',
+        sh('rm $FIXTURE/nginx.pid'),
+      ],
       exitCodes: [7, 0],
     }),
   ),
   server('a server started outside the cluster in the middle of a binary upgrade', {
     parameters: SITE,
     steps: [
-      sh(`/usr/sbin/nginx -c $BED/nginx.conf; until pgrep -P "$(cat $BED/nginx.pid)"; do sleep 0.02; done
-        kill -USR2 $(cat $BED/nginx.pid); until [ -s $BED/nginx.pid.oldbin -a -s $BED/nginx.pid ]; do sleep 0.02; done`),
+      sh(`/usr/sbin/nginx -c $FIXTURE/nginx.conf; until pgrep -P "$(cat $FIXTURE/nginx.pid)"; do sleep 0.02; done
+        kill -USR2 $(cat $FIXTURE/nginx.pid); until [ -s $FIXTURE/nginx.pid.oldbin -a -s $FIXTURE/nginx.pid ]; do sleep 0.02; done`),
       'stop',
     ],
     exitCodes: [0],
-    look: 'pgrep -c -f "^nginx: master .* $BED/nginx.conf" || true',
+    look: 'pgrep -c -f "^nginx: master .* $FIXTURE/nginx.conf" || true',
   }),
   server('a binary upgrade has renamed the pid file', {
     parameters: SITE,
-    steps: ['start', sh('mv $BED/nginx.pid $BED/nginx.pid.oldbin'), 'monitor', 'stop', 'monitor'],
+    steps: ['start', sh('mv $FIXTURE/nginx.pid $FIXTURE/nginx.pid.oldbin'), 'monitor', 'stop', 'monitor'],
     exitCodes: [0, 0, 0, 7],
     isBuiltInOnly: true,
   }),
   server('a port that is in use', {
     parameters: SITE,
-    steps: [sh('/usr/sbin/nginx -c $BED/other.conf'), ...FAILED_START, sh('kill $(cat $BED/other.pid)')],
+    steps: [sh('/usr/sbin/nginx -c $FIXTURE/other.conf'), ...FAILED_START, sh('kill $(cat $FIXTURE/other.pid)')],
     exitCodes: [1, 7, 0],
   }),
   server('a server that was killed', {
     parameters: SITE,
     steps: [
       'start',
-      sh(`until pgrep -P $(cat $BED/nginx.pid); do sleep 0.02; done
-        pids="$(cat $BED/nginx.pid) $(pgrep -P $(cat $BED/nginx.pid))"; kill -9 $pids
+      sh(`until pgrep -P $(cat $FIXTURE/nginx.pid); do sleep 0.02; done
+        pids="$(cat $FIXTURE/nginx.pid) $(pgrep -P $(cat $FIXTURE/nginx.pid))"; kill -9 $pids
         for pid in $pids; do while kill -0 $pid; do sleep 0.02; done; done || true`),
       'monitor',
       'start',

@@ -7,7 +7,7 @@ import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { silentLog } from '@nyx/foundation';
 import { type Agents, createAgents, type OperationResult } from '../src/index.ts';
-import { clocks, until } from './agent-bed.ts';
+import { clocks, until } from './agent-fixture.ts';
 import { BEHAVIOURS, type Behaviour, LOOP_CONTROL, type Step } from './behaviours.ts';
 import { showOwnInterfaces } from './own-namespaces.ts';
 
@@ -16,7 +16,7 @@ const TIMEOUT_MS = 120_000;
 
 const neighbour = spawn('unshare', ['--net', 'sleep', 'infinity'], { stdio: 'ignore' });
 const variables = {
-  BED: directory,
+  FIXTURE: directory,
   PEER: `/proc/${neighbour.pid}/ns/net`,
   NODE: process.execPath,
   DISK: '/run/disk',
@@ -84,7 +84,7 @@ const filledIn = (parameters: Behaviour['parameters']): Record<string, string> =
   Object.fromEntries(
     Object.entries(parameters).map(([name, value]) => [
       name,
-      value.replace(/\$(BED|DISK|LABEL)/, (_, variable: keyof typeof variables) => variables[variable]),
+      value.replace(/\$(FIXTURE|DISK|LABEL)/, (_, variable: keyof typeof variables) => variables[variable]),
     ]),
   );
 
@@ -115,7 +115,7 @@ async function execute(
 /** Removes the processes, interfaces and mounts of a scenario. */
 const CLEAN_UP = `while pkill -f "^(sleep 60|$NODE -e)"; do sleep 0.02; done
   for each in service0 other0; do ip link delete $each; done
-  for each in $(cut -d' ' -f5 /proc/self/mountinfo | grep "^$BED/" | tac); do umount --lazy --no-canonicalize $each; done; true`;
+  for each in $(cut -d' ' -f5 /proc/self/mountinfo | grep "^$FIXTURE/" | tac); do umount --lazy --no-canonicalize $each; done; true`;
 
 /** Runs a scenario. `isBuiltIn` chooses the implementation for each action. */
 async function run(behaviour: Behaviour, isBuiltIn: (index: number) => boolean): Promise<object> {

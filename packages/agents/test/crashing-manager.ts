@@ -1,7 +1,7 @@
 /** Runs one resource agent or fence agent until this process is killed, to simulate a manager crash. */
 import { silentLog } from '@nyx/foundation';
 import { createAgents, type FenceRequest, type OperationRequest } from '../src/index.ts';
-import { clocks } from './agent-bed.ts';
+import { clocks } from './agent-fixture.ts';
 
 const [runDirectory = '', agentDirectory = '', controlGroup = '', text = ''] = process.argv.slice(2);
 const directories = { runDirectory, ocfRoots: [agentDirectory], fenceDirectories: [agentDirectory] };

@@ -9,7 +9,7 @@ import { NyxError } from '@nyx/foundation';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { OCF_EXIT } from '../src/core/ocf-exit-code.ts';
 import { DEFAULT_OCF_ROOT } from '../src/io/agent-files.ts';
-import { AgentBed, isAlive } from './agent-bed.ts';
+import { AgentFixture, isAlive } from './agent-fixture.ts';
 
 type Parameters = Readonly<Record<string, string>>;
 
@@ -18,19 +18,19 @@ const REQUIRED = {
   mariadb: ['primary_address', 'node_list', 'replication_user', 'replication_passwd'],
 };
 
-let bed: AgentBed;
+let fixture: AgentFixture;
 beforeEach(() => {
-  bed = new AgentBed();
+  fixture = new AgentFixture();
 });
-afterEach(() => bed.close());
+afterEach(() => fixture.close());
 
 const hasDebianAgent = (type: string): boolean => existsSync(`${DEFAULT_OCF_ROOT}/resource.d/heartbeat/${type}`);
 
-/** Returns a function that runs an action. The agent finds the cluster's programs in the bed's directory. */
+/** Returns a function that runs an action. The agent finds the cluster's programs in the fixture's directory. */
 function agentWith(type: string, parameters: Parameters, ocfRoot = DEFAULT_OCF_ROOT) {
-  const environment = { HA_SBIN_DIR: bed.directory, HA_RSCTMP: bed.directory };
-  const { executor } = bed.agents({ ocfRoots: [ocfRoot], environment });
-  return (action: string) => executor.execute(bed.request(type, action, { agent: `ocf:nyx:${type}`, parameters }));
+  const environment = { HA_SBIN_DIR: fixture.directory, HA_RSCTMP: fixture.directory };
+  const { executor } = fixture.agents({ ocfRoots: [ocfRoot], environment });
+  return (action: string) => executor.execute(fixture.request(type, action, { agent: `ocf:nyx:${type}`, parameters }));
 }
 
 async function expectRefusal(run: ReturnType<typeof agentWith>, exitCode: number, reason: string): Promise<void> {
@@ -44,20 +44,20 @@ async function expectRefusal(run: ReturnType<typeof agentWith>, exitCode: number
 function startProcess(cwd: string): number {
   const child = spawn('sleep', ['infinity'], { cwd });
   onTestFinished(() => void child.kill());
-  writeFileSync(bed.path('postmaster.pid'), `${child.pid}\n`);
+  writeFileSync(fixture.path('postmaster.pid'), `${child.pid}\n`);
   return child.pid ?? -1;
 }
 
 /** Gives each named parameter a value, and keeps the agents away from this machine's own servers. */
 const settings = (names: readonly string[]): Parameters => ({
-  ...Object.fromEntries(names.map((name) => [name, bed.directory])),
-  pid: bed.path('postmaster.pid'),
-  socket: bed.path('socket'),
+  ...Object.fromEntries(names.map((name) => [name, fixture.directory])),
+  pid: fixture.path('postmaster.pid'),
+  socket: fixture.path('socket'),
 });
 
 describe.each(Object.entries(REQUIRED))('ocf:nyx:%s', (type, required) => {
   test('is listed and names its required parameters, even on a host without other agents', async () => {
-    const { catalogue } = bed.agents();
+    const { catalogue } = fixture.agents();
     expect(await catalogue.listResourceAgents()).toContain(`ocf:nyx:${type}`);
     const metadata = await catalogue.metadata(`ocf:nyx:${type}`);
     if (metadata instanceof NyxError) throw metadata;
@@ -70,11 +70,11 @@ describe.each(Object.entries(REQUIRED))('ocf:nyx:%s', (type, required) => {
   });
 
   test('without the agent that it runs, it names the package', async () => {
-    await expectRefusal(agentWith(type, settings(required), bed.ocfRoot), OCF_EXIT.notInstalled, 'resource-agents');
+    await expectRefusal(agentWith(type, settings(required), fixture.ocfRoot), OCF_EXIT.notInstalled, 'resource-agents');
   });
 
   test.runIf(hasDebianAgent(type))('without a parameter, it still finds and stops a running server', async () => {
-    const pid = startProcess(bed.directory);
+    const pid = startProcess(fixture.directory);
     const run = agentWith(type, settings(required.slice(1)));
     expect(await run('monitor')).toMatchObject({ exitCode: OCF_EXIT.genericError });
     expect(await run('stop')).toMatchObject({ exitCode: OCF_EXIT.success });
@@ -85,9 +85,9 @@ describe.each(Object.entries(REQUIRED))('ocf:nyx:%s', (type, required) => {
 describe.runIf(hasDebianAgent('pgsqlms'))('ocf:nyx:pgsqlms with PAF', () => {
   /** The agent on a host with all its files, whose cluster programs print `answers`. */
   function installedAgent(answers: Parameters) {
-    for (const file of ['pg_ctl', 'postgresql.conf', 'PG_VERSION']) writeFileSync(bed.path(file), '15\n');
+    for (const file of ['pg_ctl', 'postgresql.conf', 'PG_VERSION']) writeFileSync(fixture.path(file), '15\n');
     for (const name of ['crm_attribute', 'crm_node', 'crm_resource'])
-      bed.program(name, `echo '${answers[name] ?? ''}'`);
+      fixture.program(name, `echo '${answers[name] ?? ''}'`);
     return agentWith('pgsqlms', { ...settings(REQUIRED.pgsqlms), system_user: userInfo().username });
   }
 

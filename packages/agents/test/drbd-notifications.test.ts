@@ -9,7 +9,7 @@ import { withoutRun } from '../src/io/agent-class.ts';
 import { DEFAULT_OCF_ROOT } from '../src/io/agent-files.ts';
 import { AgentLog } from '../src/io/agent-log.ts';
 import { drbdClass } from '../src/io/drbd-class.ts';
-import { AgentBed, clocks } from './agent-bed.ts';
+import { AgentFixture, clocks } from './agent-fixture.ts';
 
 interface Situation extends Partial<ReplicaContext> {
   readonly event?: NotifyContext['event'];
@@ -25,13 +25,13 @@ const SURVIVOR = { score: '10000', isOnlyInstance: true };
 const ALONE = 'cs:WFConnection ro:Secondary/Unknown ds:UpToDate/DUnknown';
 const CONNECTED = 'cs:Connected ro:Secondary/Secondary ds:UpToDate/UpToDate';
 
-let bed: AgentBed;
+let fixture: AgentFixture;
 beforeEach(() => {
-  bed = new AgentBed();
+  fixture = new AgentFixture();
 });
 afterEach(async () => {
   vi.useRealTimers();
-  await bed.close();
+  await fixture.close();
 });
 
 function begin(
@@ -46,8 +46,8 @@ function begin(
   }: Situation,
 ) {
   const run = vi.fn(() => ({ outcome: Promise.resolve(withoutRun('done', '')), cancel() {} }));
-  const parts = { ...clocks, ocfRoots: [bed.ocfRoot], log: new AgentLog(silentLog) };
-  const request = bed.request('drbd', action, {
+  const parts = { ...clocks, ocfRoots: [fixture.ocfRoot], log: new AgentLog(silentLog) };
+  const request = fixture.request('drbd', action, {
     parameters: { drbd_resource: 'r0', ...parameters },
     ...(action === 'notify' && { notify: { event } as NotifyContext }),
     replica: {
@@ -71,7 +71,7 @@ async function isSkipped(situation: Situation): Promise<boolean> {
 
 describe.runIf(DRBD_SCRIPT_FILES.every((file) => existsSync(join(DEFAULT_OCF_ROOT, file))))('a notification', () => {
   beforeEach(() => {
-    for (const file of DRBD_SCRIPT_FILES) cpSync(join(DEFAULT_OCF_ROOT, file), join(bed.ocfRoot, file));
+    for (const file of DRBD_SCRIPT_FILES) cpSync(join(DEFAULT_OCF_ROOT, file), join(fixture.ocfRoot, file));
   });
 
   test.each<[string, Situation]>([
@@ -113,7 +113,7 @@ describe.runIf(DRBD_SCRIPT_FILES.every((file) => existsSync(join(DEFAULT_OCF_ROO
   });
 
   test.each(DRBD_SCRIPT_FILES)('runs if %s was edited', async (file) => {
-    appendFileSync(join(bed.ocfRoot, file), '# edited\n');
+    appendFileSync(join(fixture.ocfRoot, file), '# edited\n');
     expect(await isSkipped({})).toBe(false);
   });
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { EventProgram } from '../src/io/event-program.ts';
-import { isAlive, until } from './agent-bed.ts';
+import { isAlive, until } from './agent-fixture.ts';
 
 test('restarts a program that exits, reports the gap, and kills the program on stop', async () => {
   const pids: number[] = [];

@@ -4,13 +4,13 @@ import { openSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { FenceResult } from '../src/index.ts';
-import { AgentBed, isAlive, until } from './agent-bed.ts';
+import { AgentFixture, isAlive, until } from './agent-fixture.ts';
 
-let bed: AgentBed;
+let fixture: AgentFixture;
 beforeEach(() => {
-  bed = new AgentBed();
+  fixture = new AgentFixture();
 });
-afterEach(() => bed.close());
+afterEach(() => fixture.close());
 
 const METADATA = `<resource-agent name="fence_test"><parameters>
   <parameter name="plug" required="1" obsoletes="port"/><parameter name="port" deprecated="1"/>
@@ -25,30 +25,30 @@ const script = (body: string, metadata = METADATA): string => `
 ${metadata}
 XML
     exit 0; fi
-  printf '%s\\n' "$action" >> ${bed.path('actions')}
-  printf '%s\\n' "$input" > ${bed.path('input')}; printf '%s\\n' "$*" > ${bed.path('arguments')}; env > ${bed.path('environment')}
+  printf '%s\\n' "$action" >> ${fixture.path('actions')}
+  printf '%s\\n' "$input" > ${fixture.path('input')}; printf '%s\\n' "$*" > ${fixture.path('arguments')}; env > ${fixture.path('environment')}
   ${body}`;
 
 test('passes all parameters on stdin, and no secrets in arguments or the environment', async () => {
-  bed.fenceAgent('fence_test', script('exit 0'));
-  const { fencing } = bed.agents();
+  fixture.fenceAgent('fence_test', script('exit 0'));
+  const { fencing } = fixture.agents();
   const result = await fencing.execute(
-    bed.fenceRequest('fence_test', 'off', {
+    fixture.fenceRequest('fence_test', 'off', {
       plug: 'outlet-2',
       parameters: { ip: '10.0.9.2', password: 'opensesame', action: 'on', port: '9' },
       secretParameters: ['password'],
     }),
   );
   expect(result).toMatchObject({ status: 'done', succeeded: true, exitReason: '', target: 'nyx-secondary' });
-  expect(bed.read('input').trim().split('\n')).toEqual([
+  expect(fixture.read('input').trim().split('\n')).toEqual([
     'action=off',
     'nodename=nyx-secondary',
     'plug=outlet-2',
     'ip=10.0.9.2',
     'password=opensesame',
   ]);
-  expect(bed.read('arguments')).toBe('\n');
-  expect(bed.read('environment')).not.toContain('opensesame');
+  expect(fixture.read('arguments')).toBe('\n');
+  expect(fixture.read('environment')).not.toContain('opensesame');
 });
 
 test.each([
@@ -59,30 +59,30 @@ test.each([
   const timeouts = Object.entries({ login_timeout: 5, shell_timeout: 3, power_timeout: 20 })
     .map(([name, seconds]) => `<parameter name="${name}"><content type="second" default="${seconds}"/></parameter>`)
     .join('');
-  bed.fenceAgent('fence_test', script('exit 0', METADATA.replace('</parameters>', `${timeouts}</parameters>`)));
-  await bed.agents().fencing.execute(bed.fenceRequest('fence_test', 'off', { parameters, timeoutMs }));
-  expect(bed.read('input').match(/.*timeout=.*/g)).toEqual(expected);
+  fixture.fenceAgent('fence_test', script('exit 0', METADATA.replace('</parameters>', `${timeouts}</parameters>`)));
+  await fixture.agents().fencing.execute(fixture.fenceRequest('fence_test', 'off', { parameters, timeoutMs }));
+  expect(fixture.read('input').match(/.*timeout=.*/g)).toEqual(expected);
 });
 
 test('passes the target as port if the agent has no plug parameter, unless the device has a fixed port', async () => {
   const oldMetadata = METADATA.replace('<parameter name="plug" required="1" obsoletes="port"/>', '');
-  bed.fenceAgent('fence_test', script('exit 0', oldMetadata));
-  const { fencing } = bed.agents();
-  await fencing.execute(bed.fenceRequest('fence_test', 'off'));
-  expect(bed.read('input')).toContain('\nport=nyx-secondary\n');
-  await fencing.execute(bed.fenceRequest('fence_test', 'off', { parameters: { port: '7' } }));
-  expect(bed.read('input').trim().split('\n')).toEqual(['action=off', 'nodename=nyx-secondary', 'port=7']);
+  fixture.fenceAgent('fence_test', script('exit 0', oldMetadata));
+  const { fencing } = fixture.agents();
+  await fencing.execute(fixture.fenceRequest('fence_test', 'off'));
+  expect(fixture.read('input')).toContain('\nport=nyx-secondary\n');
+  await fencing.execute(fixture.fenceRequest('fence_test', 'off', { parameters: { port: '7' } }));
+  expect(fixture.read('input').trim().split('\n')).toEqual(['action=off', 'nodename=nyx-secondary', 'port=7']);
 });
 
 test("passes a key to an agent that needs one: the device's name for the node, or else the node ID", async () => {
-  bed.fenceAgent(
+  fixture.fenceAgent(
     'fence_test',
     script('exit 0', METADATA.replace('<parameters>', '<parameters><parameter name="key"/>')),
   );
-  const { fencing } = bed.agents();
-  const keyOf = async (request: Parameters<typeof bed.fenceRequest>[2]): Promise<string | undefined> => {
-    await fencing.execute(bed.fenceRequest('fence_test', 'on', request));
-    return /^key=(.*)$/m.exec(bed.read('input'))?.[1];
+  const { fencing } = fixture.agents();
+  const keyOf = async (request: Parameters<typeof fixture.fenceRequest>[2]): Promise<string | undefined> => {
+    await fencing.execute(fixture.fenceRequest('fence_test', 'on', request));
+    return /^key=(.*)$/m.exec(fixture.read('input'))?.[1];
   };
   expect(await keyOf({ targetId: 26 })).toBe('1a');
   expect(await keyOf({ targetId: 26, plug: 'b2' })).toBe('b2');
@@ -99,9 +99,12 @@ test.each<[string, string, Partial<FenceResult>]>([
   ['exit code 2 is failure, because it means off only for status', 'exit 2', { succeeded: false, exitCode: 2 }],
   ['a crash is failure', 'kill -SEGV $$', { status: 'error', succeeded: false }],
 ])('for the off action, %s', async (_, body, expected) => {
-  bed.fenceAgent('fence_test', script(body));
-  const { fencing } = bed.agents();
-  expect(await fencing.execute(bed.fenceRequest('fence_test', 'off'))).toMatchObject({ power: 'unknown', ...expected });
+  fixture.fenceAgent('fence_test', script(body));
+  const { fencing } = fixture.agents();
+  expect(await fencing.execute(fixture.fenceRequest('fence_test', 'off'))).toMatchObject({
+    power: 'unknown',
+    ...expected,
+  });
 });
 
 test.each<[string, string, boolean, FenceResult['power']]>([
@@ -110,57 +113,57 @@ test.each<[string, string, boolean, FenceResult['power']]>([
   ['the agent exits with 2 on a usage error', 'echo "usage: on, off" >&2; exit 2', true, 'unknown'],
   ['the agent fails', 'echo "Status: OFF"; exit 1', false, 'unknown'],
 ])('interprets the status action when %s', async (_, body, succeeded, power) => {
-  bed.fenceAgent('fence_test', script(body));
-  const { fencing } = bed.agents();
-  expect(await fencing.execute(bed.fenceRequest('fence_test', 'status'))).toMatchObject({ succeeded, power });
+  fixture.fenceAgent('fence_test', script(body));
+  const { fencing } = fixture.agents();
+  expect(await fencing.execute(fixture.fenceRequest('fence_test', 'status'))).toMatchObject({ succeeded, power });
 });
 
 test.each([
   ['cannot reboot nodes', 'fence_port', METADATA.replace('<action name="reboot"/>', '')],
   ['unfences nodes automatically', 'fence_port', METADATA.replace('name="on"', 'name="on" automatic="1"')],
 ])('the power state is unknown with a fabric fencing agent that %s', async (_, agent, metadata) => {
-  bed.fenceAgent(agent, script('echo "Status: OFF"; exit 2', metadata));
-  const { fencing } = bed.agents();
-  expect(await fencing.execute(bed.fenceRequest(agent, 'status'))).toMatchObject({ power: 'unknown' });
+  fixture.fenceAgent(agent, script('echo "Status: OFF"; exit 2', metadata));
+  const { fencing } = fixture.agents();
+  expect(await fencing.execute(fixture.fenceRequest(agent, 'status'))).toMatchObject({ power: 'unknown' });
 });
 
 test('a timeout is a failure even if the agent exits with 0 on SIGTERM', async () => {
-  bed.fenceAgent('fence_test', script(`trap 'exit 0' TERM; echo $$ > ${bed.path('pid')}; sleep 600 & wait`));
-  const { fencing } = bed.agents();
+  fixture.fenceAgent('fence_test', script(`trap 'exit 0' TERM; echo $$ > ${fixture.path('pid')}; sleep 600 & wait`));
+  const { fencing } = fixture.agents();
   await fencing.prepare('fence_test');
-  const result = await fencing.execute(bed.fenceRequest('fence_test', 'off', { timeoutMs: 1000 }));
+  const result = await fencing.execute(fixture.fenceRequest('fence_test', 'off', { timeoutMs: 1000 }));
   expect(result).toMatchObject({ status: 'timed-out', succeeded: false });
-  await until('the agent is gone', () => !isAlive(Number(bed.read('pid'))));
+  await until('the agent is gone', () => !isAlive(Number(fixture.read('pid'))));
 });
 
 test('fences by reboot if the agent has no off action', async () => {
-  bed.fenceAgent('fence_test', script('exit 0', METADATA.replace('<action name="off"/>', '')));
-  const { fencing } = bed.agents();
-  const result = await fencing.execute(bed.fenceRequest('fence_test', 'off'));
+  fixture.fenceAgent('fence_test', script('exit 0', METADATA.replace('<action name="off"/>', '')));
+  const { fencing } = fixture.agents();
+  const result = await fencing.execute(fixture.fenceRequest('fence_test', 'off'));
   expect(result).toMatchObject({ action: 'off', status: 'done', succeeded: true });
-  expect(bed.read('actions')).toBe('reboot\n');
+  expect(fixture.read('actions')).toBe('reboot\n');
 });
 
 test('runs an agent even if its metadata is unreadable', async () => {
-  bed.fenceAgent('fence_test', script('exit 0', 'no xml at all'));
-  const { fencing } = bed.agents();
-  expect(await fencing.execute(bed.fenceRequest('fence_test', 'off'))).toMatchObject({ succeeded: true });
-  expect(bed.read('actions')).toBe('off\n');
+  fixture.fenceAgent('fence_test', script('exit 0', 'no xml at all'));
+  const { fencing } = fixture.agents();
+  expect(await fencing.execute(fixture.fenceRequest('fence_test', 'off'))).toMatchObject({ succeeded: true });
+  expect(fixture.read('actions')).toBe('off\n');
 });
 
 test('a hung metadata action uses up only part of the timeout', async () => {
-  bed.fenceAgent('fence_test', `input=$(cat); case "$input" in *action=metadata*) sleep 600;; esac; exit 0`);
-  const { fencing } = bed.agents();
-  expect(await fencing.execute(bed.fenceRequest('fence_test', 'off', { timeoutMs: 2000 }))).toMatchObject({
+  fixture.fenceAgent('fence_test', `input=$(cat); case "$input" in *action=metadata*) sleep 600;; esac; exit 0`);
+  const { fencing } = fixture.agents();
+  expect(await fencing.execute(fixture.fenceRequest('fence_test', 'off', { timeoutMs: 2000 }))).toMatchObject({
     succeeded: true,
   });
 });
 
 test('returns error results for a missing agent, a path as agent name, and a value with a line break', async () => {
-  bed.fenceAgent('fence_test', script('exit 0'));
-  const { fencing } = bed.agents();
+  fixture.fenceAgent('fence_test', script('exit 0'));
+  const { fencing } = fixture.agents();
   const run = (agent: string, parameters = {}): Promise<FenceResult> =>
-    fencing.execute(bed.fenceRequest(agent, 'off', { parameters }));
+    fencing.execute(fixture.fenceRequest(agent, 'off', { parameters }));
   expect(await run('fence_none')).toMatchObject({ status: 'not-installed' });
   expect(await run('../fence_test')).toMatchObject({ status: 'not-installed' });
   const refused = await run('fence_test', { comment: 'two\nlines' });
@@ -172,32 +175,32 @@ test('returns error results for a missing agent, a path as agent name, and a val
 });
 
 test('a canceled action is not a success', async () => {
-  bed.fenceAgent('fence_test', script(`echo $$ > ${bed.path('pid')}; sleep 600 & wait`));
-  const { fencing } = bed.agents();
-  const request = bed.fenceRequest('fence_test', 'off');
+  fixture.fenceAgent('fence_test', script(`echo $$ > ${fixture.path('pid')}; sleep 600 & wait`));
+  const { fencing } = fixture.agents();
+  const request = fixture.fenceRequest('fence_test', 'off');
   const running = fencing.execute(request);
-  await until('it runs', () => bed.read('pid') !== '');
+  await until('it runs', () => fixture.read('pid') !== '');
   expect(fencing.cancel(request.operationId)).toBe(true);
   expect(await running).toMatchObject({ status: 'cancelled', succeeded: false });
 });
 
 test('an action that is canceled by already queued input never runs its agent', async () => {
-  bed.fenceAgent('fence_test', script(`echo $$ > ${bed.path('pid')}`));
-  const { fencing } = bed.agents();
-  const request = bed.fenceRequest('fence_test', 'off');
+  fixture.fenceAgent('fence_test', script(`echo $$ > ${fixture.path('pid')}`));
+  const { fencing } = fixture.agents();
+  const request = fixture.fenceRequest('fence_test', 'off');
   const running = fencing.execute(request);
   fencing.cancel(request.operationId);
   expect(await running).toMatchObject({ status: 'cancelled', succeeded: false });
-  expect(bed.read('pid')).toBe('');
+  expect(fixture.read('pid')).toBe('');
 });
 
 test('finds agents in the directories of NYX_FENCE_AGENT_PATH', async () => {
-  bed.fenceAgent('fence_test', script('exit 0'));
-  process.env.NYX_FENCE_AGENT_PATH = `relative:${bed.fenceDirectory}`;
-  const { fencing, catalogue } = bed.agents({ fenceDirectories: [] });
+  fixture.fenceAgent('fence_test', script('exit 0'));
+  process.env.NYX_FENCE_AGENT_PATH = `relative:${fixture.fenceDirectory}`;
+  const { fencing, catalogue } = fixture.agents({ fenceDirectories: [] });
   delete process.env.NYX_FENCE_AGENT_PATH;
   expect(await catalogue.listFenceAgents()).toContain('fence_test');
-  expect(await fencing.execute(bed.fenceRequest('fence_test', 'off'))).toMatchObject({ succeeded: true });
+  expect(await fencing.execute(fixture.fenceRequest('fence_test', 'off'))).toMatchObject({ succeeded: true });
 });
 
 test.each([
@@ -205,35 +208,35 @@ test.each([
   ['kills a status query of a fabric agent', 'status', true, 'killed'],
   ['lets a fabric agent finish', 'off', true, 'finished'],
 ] as const)('a restarted manager %s of its predecessor', async (_, action, isFabric, outcome) => {
-  const waits = `echo $$ > ${bed.path('pid')}; while [ ! -e ${bed.path('go')} ]; do sleep 0.02; done`;
-  bed.fenceAgent('fence_test', script(`${waits}; printf finished > ${bed.path('end')}`));
-  const request = bed.fenceRequest('fence_test', action, { isFabric, timeoutMs: 600_000 });
+  const waits = `echo $$ > ${fixture.path('pid')}; while [ ! -e ${fixture.path('go')} ]; do sleep 0.02; done`;
+  fixture.fenceAgent('fence_test', script(`${waits}; printf finished > ${fixture.path('end')}`));
+  const request = fixture.fenceRequest('fence_test', action, { isFabric, timeoutMs: 600_000 });
   const program = fileURLToPath(new URL('crashing-manager.ts', import.meta.url));
   const manager = spawn(process.execPath, [
     program,
-    bed.runDirectory,
-    bed.fenceDirectory,
-    bed.controlGroup,
+    fixture.runDirectory,
+    fixture.fenceDirectory,
+    fixture.controlGroup,
     JSON.stringify(request),
   ]);
-  await until('the agent runs', () => bed.read('pid').trim() !== '');
+  await until('the agent runs', () => fixture.read('pid').trim() !== '');
   manager.kill('SIGKILL');
   await once(manager, 'exit');
-  const { executor } = bed.agents();
-  bed.ocfAgent('Go', `touch ${bed.path('go')}`);
-  await Promise.all([executor.sweepLeftovers([]), executor.execute(bed.request('Go', 'start'))]);
-  expect(bed.read('end') || 'killed').toBe(outcome);
-  expect(isAlive(Number(bed.read('pid')))).toBe(false);
+  const { executor } = fixture.agents();
+  fixture.ocfAgent('Go', `touch ${fixture.path('go')}`);
+  await Promise.all([executor.sweepLeftovers([]), executor.execute(fixture.request('Go', 'start'))]);
+  expect(fixture.read('end') || 'killed').toBe(outcome);
+  expect(isAlive(Number(fixture.read('pid')))).toBe(false);
 });
 
 test('times out if the launch of the agent hangs', async () => {
-  bed.fenceAgent('fence_test', script('exit 0'));
+  fixture.fenceAgent('fence_test', script('exit 0'));
   const launch = Promise.withResolvers<number>();
-  const fifo = bed.path('pipe');
+  const fifo = fixture.path('pipe');
   await once(spawn('mkfifo', [fifo]), 'exit');
   const openPipe = () => ({ readFd: openSync(fifo, 'r+'), writeFd: openSync(fifo, 'w') });
-  const { fencing } = bed.agents({ processes: { start: () => launch.promise, openPipe } });
-  const result = await fencing.execute(bed.fenceRequest('fence_test', 'off', { timeoutMs: 500 }));
+  const { fencing } = fixture.agents({ processes: { start: () => launch.promise, openPipe } });
+  const result = await fencing.execute(fixture.fenceRequest('fence_test', 'off', { timeoutMs: 500 }));
   expect(result).toMatchObject({ status: 'timed-out', succeeded: false });
   launch.promise.catch(() => {});
   launch.reject(new Error('the disk has failed'));

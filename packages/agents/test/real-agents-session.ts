@@ -7,7 +7,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { NyxError, silentLog } from '@nyx/foundation';
 import { createAgents, type OperationResult } from '../src/index.ts';
-import { clocks, until } from './agent-bed.ts';
+import { clocks, until } from './agent-fixture.ts';
 import { showOwnInterfaces } from './own-namespaces.ts';
 
 const [directory = '', controlGroup = ''] = process.argv.slice(2);

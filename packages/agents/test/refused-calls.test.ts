@@ -1,22 +1,24 @@
 /** A call that Nyx refuses reaches the operator, whatever the agent does with the program's message. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { Agents } from '../src/index.ts';
-import { AgentBed } from './agent-bed.ts';
+import { AgentFixture } from './agent-fixture.ts';
 
 const REFUSAL = 'crm_resource: Nyx does not support --fail';
-let bed: AgentBed;
+let fixture: AgentFixture;
 let agents: Agents;
 let lines: string[];
 beforeEach(() => {
-  bed = new AgentBed();
+  fixture = new AgentFixture();
   lines = [];
-  agents = bed.agents({ onAgentLog: ({ level, message }) => lines.push(`${level} ${message}`) });
-  bed.ocfAgent('Caller', 'echo "ocf-exit-reason:$OCF_RESKEY_reason" >&2; exit "$OCF_RESKEY_code"');
+  agents = fixture.agents({ onAgentLog: ({ level, message }) => lines.push(`${level} ${message}`) });
+  fixture.ocfAgent('Caller', 'echo "ocf-exit-reason:$OCF_RESKEY_reason" >&2; exit "$OCF_RESKEY_code"');
 });
-afterEach(() => bed.close());
+afterEach(() => fixture.close());
 
 const request = (action: 'start' | 'monitor', code: number) =>
-  bed.request('Caller', action, { parameters: { code: String(code), reason: 'set notify', password: 'opensesame' } });
+  fixture.request('Caller', action, {
+    parameters: { code: String(code), reason: 'set notify', password: 'opensesame' },
+  });
 const reasonOf = async (action: 'start' | 'monitor', code: number): Promise<string> =>
   (await agents.executor.execute(request(action, code))).exitReason;
 

@@ -5,24 +5,24 @@ import { withoutRun } from '../src/io/agent-class.ts';
 import { verifyWithCgroup } from '../src/io/cgroup-verification.ts';
 import { controlGroupMount, makeControlGroupRoot, ownControlGroup } from '../src/io/control-group-root.ts';
 import { ResourceGroups } from '../src/io/resource-groups.ts';
-import { AgentBed, clocks, isAlive, until } from './agent-bed.ts';
+import { AgentFixture, clocks, isAlive, until } from './agent-fixture.ts';
 
 // An interval so long that only a kernel event can trigger a second monitor run during a test.
 const NEVER_MS = 3_600_000;
 
-const probe = new AgentBed();
+const probe = new AgentFixture();
 const root = makeControlGroupRoot(probe.controlGroup);
 await probe.close();
 const hasGroups = 'directory' in root;
 if (!hasGroups) console.log(`tests of control groups are skipped: ${root.missing}`);
 
-let bed: AgentBed;
+let fixture: AgentFixture;
 beforeEach(() => {
-  bed = new AgentBed();
+  fixture = new AgentFixture();
   // The monitor checks /proc/PID/exe and does not send a signal, because a signal also succeeds for a zombie.
-  bed.ocfAgent(
+  fixture.ocfAgent(
     'Daemon',
-    `pid=${bed.path('pid')}
+    `pid=${fixture.path('pid')}
      case $1 in
        start) setsid sh -c 'sleep 600 & echo "$$ $!" > "$0"; wait' "$pid" & while [ ! -s "$pid" ]; do sleep 0.01; done;;
        stop) kill -9 $(cat "$pid");;
@@ -31,7 +31,7 @@ beforeEach(() => {
      exit 0`,
   );
 });
-afterEach(() => bed.close());
+afterEach(() => fixture.close());
 
 function watchReports({ executor }: Agents): RecurringReport[] {
   const reports: RecurringReport[] = [];
@@ -39,14 +39,14 @@ function watchReports({ executor }: Agents): RecurringReport[] {
   return reports;
 }
 
-const pids = (): number[] => bed.read('pid').trim().split(' ').map(Number);
+const pids = (): number[] => fixture.read('pid').trim().split(' ').map(Number);
 
 test.runIf(hasGroups)("runs the monitor immediately when the resource's last process exits", async () => {
-  const agents = bed.agents();
+  const agents = fixture.agents();
   const reports = watchReports(agents);
   const { executor } = agents;
-  expect(await executor.execute(bed.request('Daemon', 'start'))).toMatchObject({ status: 'done', exitCode: 0 });
-  executor.scheduleRecurring(bed.request('Daemon', 'monitor', { intervalMs: NEVER_MS }));
+  expect(await executor.execute(fixture.request('Daemon', 'start'))).toMatchObject({ status: 'done', exitCode: 0 });
+  executor.scheduleRecurring(fixture.request('Daemon', 'monitor', { intervalMs: NEVER_MS }));
   await until('the first report', () => reports.length === 1);
   expect(executor.deathDetection('res')).toEqual({ by: 'kernel event' });
   const [parent = 0, child = 0] = pids();
@@ -58,18 +58,18 @@ test.runIf(hasGroups)("runs the monitor immediately when the resource's last pro
   await until('the second report', () => reports.length === 2);
   expect(reports[1]).toMatchObject({ trigger: 'kernel event', cause: 'changed', result: { exitCode: 7 } });
   expect(executor.hasExited('res')).toBe(true);
-  await executor.execute(bed.request('Daemon', 'stop'));
+  await executor.execute(fixture.request('Daemon', 'stop'));
   expect(executor.hasExited('res')).toBe(false);
 });
 
 test.runIf(hasGroups)('a resource survives a manager restart, and the new manager detects its failure', async () => {
-  const first = bed.agents();
-  await first.executor.execute(bed.request('Daemon', 'start'));
+  const first = fixture.agents();
+  await first.executor.execute(fixture.request('Daemon', 'start'));
   await first.close();
   expect(pids().every(isAlive)).toBe(true);
-  const second = bed.agents();
+  const second = fixture.agents();
   const reports = watchReports(second);
-  second.executor.scheduleRecurring(bed.request('Daemon', 'monitor', { intervalMs: NEVER_MS }));
+  second.executor.scheduleRecurring(fixture.request('Daemon', 'monitor', { intervalMs: NEVER_MS }));
   await until('the first report', () => reports.length === 1);
   for (const pid of pids()) process.kill(pid, 'SIGKILL');
   await until('the second report', () => reports.length === 2);
@@ -82,16 +82,16 @@ test.runIf(hasGroups)('a resource survives a manager restart, and the new manage
 test.runIf(hasGroups)(
   'does not report a stop as a failure, and relies on monitors for a resource without processes',
   async () => {
-    const agents = bed.agents();
+    const agents = fixture.agents();
     const reports = watchReports(agents);
     const { executor } = agents;
-    await executor.execute(bed.request('Daemon', 'start'));
-    executor.scheduleRecurring(bed.request('Daemon', 'monitor', { intervalMs: NEVER_MS }));
+    await executor.execute(fixture.request('Daemon', 'start'));
+    executor.scheduleRecurring(fixture.request('Daemon', 'monitor', { intervalMs: NEVER_MS }));
     await until('the first report', () => reports.length === 1);
-    expect(await executor.execute(bed.request('Daemon', 'stop'))).toMatchObject({ exitCode: 0 });
-    bed.ocfAgent('Address', 'exit 0');
-    await executor.execute(bed.request('Address', 'start', { resource: 'address' }));
-    executor.scheduleRecurring(bed.request('Address', 'monitor', { resource: 'address', intervalMs: NEVER_MS }));
+    expect(await executor.execute(fixture.request('Daemon', 'stop'))).toMatchObject({ exitCode: 0 });
+    fixture.ocfAgent('Address', 'exit 0');
+    await executor.execute(fixture.request('Address', 'start', { resource: 'address' }));
+    executor.scheduleRecurring(fixture.request('Address', 'monitor', { resource: 'address', intervalMs: NEVER_MS }));
     await until('the address is monitored', () => reports.length === 2);
     expect(executor.deathDetection('address')).toMatchObject({ by: 'monitor interval' });
     expect(reports.map(({ request }) => request.resource)).toEqual(['res', 'address']);
@@ -103,9 +103,9 @@ test.runIf(hasGroups)(
  * when the start returns.
  */
 function carelessAgent(worker: string): void {
-  bed.ocfAgent(
+  fixture.ocfAgent(
     'Careless',
-    `pid=${bed.path('pid')}
+    `pid=${fixture.path('pid')}
      case $1 in
        start) setsid sh -c '${worker} & echo "$$ $!" > "$0"; wait' "$pid" & while [ ! -s "$pid" ]; do sleep 0.01; done
               read -r main worker < "$pid"; while [ "$(cat /proc/$worker/comm)" = sh ]; do sleep 0.01; done;;
@@ -121,9 +121,9 @@ test.runIf(hasGroups).each([
   ['a worker that ignores SIGTERM', `bash -c "trap : TERM; while :; do sleep 600; done"`],
 ])('kills and reports %s that a stop left behind', async (_, worker) => {
   carelessAgent(worker);
-  const { executor } = bed.agents();
-  await executor.execute(bed.request('Careless', 'start'));
-  const result = await executor.execute(bed.request('Careless', 'stop', { timeoutMs: 4000 }));
+  const { executor } = fixture.agents();
+  await executor.execute(fixture.request('Careless', 'start'));
+  const result = await executor.execute(fixture.request('Careless', 'stop', { timeoutMs: 4000 }));
   const [, left = 0] = pids();
   expect(result).toMatchObject({ status: 'done', exitCode: 0 });
   expect(result.exitReason).toMatch(new RegExp(`killed processes that the agent left running: .*\\(${left}\\)`));
@@ -132,30 +132,30 @@ test.runIf(hasGroups).each([
 
 test.runIf(hasGroups)('a monitor fails if processes remain although the agent reports "not running"', async () => {
   carelessAgent('sleep 600');
-  const { executor } = bed.agents();
-  await executor.execute(bed.request('Careless', 'start'));
+  const { executor } = fixture.agents();
+  await executor.execute(fixture.request('Careless', 'start'));
   const [main = 0, left = 0] = pids();
   process.kill(main, 'SIGKILL');
   await until('the main process is gone', () => !isAlive(main));
-  const probe = () => executor.execute(bed.request('Careless', 'monitor'));
+  const probe = () => executor.execute(fixture.request('Careless', 'monitor'));
   expect(await probe()).toMatchObject({ exitCode: 1, exitReason: expect.stringContaining(`sleep (${left})`) });
-  await executor.execute(bed.request('Careless', 'stop'));
+  await executor.execute(fixture.request('Careless', 'stop'));
   expect(await probe()).toMatchObject({ exitCode: 7, exitReason: '' });
 });
 
 test.runIf(hasGroups)('a stop does not kill shared daemons', async () => {
-  copyFileSync('/bin/sleep', bed.path('rpc.statd'));
-  chmodSync(bed.path('rpc.statd'), 0o755);
-  carelessAgent(`${bed.path('rpc.statd')} 600`);
-  const { executor } = bed.agents();
-  await executor.execute(bed.request('Careless', 'start'));
-  expect(await executor.execute(bed.request('Careless', 'stop'))).toMatchObject({ exitCode: 0, exitReason: '' });
+  copyFileSync('/bin/sleep', fixture.path('rpc.statd'));
+  chmodSync(fixture.path('rpc.statd'), 0o755);
+  carelessAgent(`${fixture.path('rpc.statd')} 600`);
+  const { executor } = fixture.agents();
+  await executor.execute(fixture.request('Careless', 'start'));
+  expect(await executor.execute(fixture.request('Careless', 'stop'))).toMatchObject({ exitCode: 0, exitReason: '' });
   expect(isAlive(pids()[1] ?? 0)).toBe(true);
-  expect(await executor.execute(bed.request('Careless', 'monitor'))).toMatchObject({ exitCode: 7 });
+  expect(await executor.execute(fixture.request('Careless', 'monitor'))).toMatchObject({ exitCode: 7 });
 });
 
 test('a stop fails if leftover processes cannot be killed', async () => {
-  const request = bed.request('Careless', 'stop', { timeoutMs: 100 });
+  const request = fixture.request('Careless', 'stop', { timeoutMs: 100 });
   const outcome = { ...withoutRun('done', ''), exitCode: 0 };
   const groups = { processesOf: () => [{ pid: 2 ** 22 + 1, name: 'asleep' }] };
   expect(await verifyWithCgroup(request, outcome, groups, clocks.clock)).toMatchObject({
@@ -167,7 +167,7 @@ test('a stop fails if leftover processes cannot be killed', async () => {
 
 test('works on a host without cgroups and reports the missing feature', () => {
   const groups = new ResourceGroups({ missing: 'this host has no cgroup2 hierarchy mounted' });
-  expect(groups.groupFor(bed.request('Daemon', 'start'))).toBeNull();
+  expect(groups.groupFor(fixture.request('Daemon', 'start'))).toBeNull();
   groups.watch('res', () => {});
   groups.unwatch('res');
   expect(groups.detection('res')).toEqual({

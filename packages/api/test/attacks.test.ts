@@ -9,9 +9,9 @@ import { join } from 'node:path';
 import type { Log } from '@nyx/foundation';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { createApiClient } from '../src/client/index.ts';
-import { apiBed } from './fixtures.ts';
+import { apiFixture } from './fixtures.ts';
 
-const bed = apiBed();
+const fixture = apiFixture();
 const logged: string[] = [];
 const log: Log = { log: (...line) => void logged.push(JSON.stringify(line)), child: () => log };
 const browsers: ClientHttp2Session[] = [];
@@ -19,15 +19,15 @@ let port = '';
 let token = '';
 
 beforeAll(async () => {
-  mkdirSync(join(bed.directory, 'console'));
-  writeFileSync(join(bed.directory, 'console', 'index.html'), '<title>Nyx</title>');
-  const api = await bed.start({ log, tls: () => ({ hosts: ['::'], port: 0 }) });
+  mkdirSync(join(fixture.directory, 'console'));
+  writeFileSync(join(fixture.directory, 'console', 'index.html'), '<title>Nyx</title>');
+  const api = await fixture.start({ log, tls: () => ({ hosts: ['::'], port: 0 }) });
   port = api.certificate().address?.split(':').at(-1) ?? '';
-  ({ token } = await createApiClient({ socketPath: bed.socketPath }).createToken('monitoring', 'viewer'));
+  ({ token } = await createApiClient({ socketPath: fixture.socketPath }).createToken('monitoring', 'viewer'));
 });
 afterAll(async () => {
   for (const browser of browsers) browser.destroy();
-  await bed.remove();
+  await fixture.remove();
 });
 
 async function ask(method: string, path: string, more: Record<string, string> = {}, host = '127.0.0.1') {
@@ -72,7 +72,7 @@ it.each([
 );
 
 it('ignores a token in a URL or cookie, and never repeats it in responses or logs', async () => {
-  const { token } = await createApiClient({ socketPath: bed.socketPath }).createToken('careless', 'administrator');
+  const { token } = await createApiClient({ socketPath: fixture.socketPath }).createToken('careless', 'administrator');
   const answers = [
     await ask('GET', `/api/v1/status?access_token=${token}`),
     await ask('GET', '/api/v1/status', { cookie: `token=${token}` }),
@@ -103,5 +103,5 @@ it('rejects a read-only token on every route that changes the cluster', async ()
     'POST what-if',
     'PUT session/password',
   ]);
-  expect(bed.service.commands.filter(({ type }) => type !== 'create-token')).toEqual([]);
+  expect(fixture.service.commands.filter(({ type }) => type !== 'create-token')).toEqual([]);
 });

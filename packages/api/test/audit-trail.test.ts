@@ -8,7 +8,7 @@ import { systemPorts, temporaryDirectory } from './fixtures.ts';
 
 const EVENT: AuditEvent = { user: null, credential: null, address: null, action: 'signIn', object: {}, result: 'ok' };
 
-function trailBed(fileBytesMax = 1_000_000) {
+function trailFixture(fileBytesMax = 1_000_000) {
   const { path: directory, remove } = temporaryDirectory();
   const logged: unknown[] = [];
   const log: typeof silentLog = { ...silentLog, log: (_level, _message, fields) => void logged.push(fields) };
@@ -18,7 +18,7 @@ function trailBed(fileBytesMax = 1_000_000) {
 }
 
 it('counts all failures from any number of addresses in a bounded number of records', async () => {
-  const { trail, logged, records } = trailBed();
+  const { trail, logged, records } = trailFixture();
   for (let index = 0; index < 5000; index++)
     trail.count('anonymous', { ...EVENT, user: `user${index % 200}`, address: `2001:db8::${index}`, result: 'failed' });
   const total = async () => (await records()).reduce((sum, { count }) => sum + count, 0);
@@ -30,14 +30,14 @@ it('counts all failures from any number of addresses in a bounded number of reco
 });
 
 it('does not let one address hide the first failure of another', () => {
-  const { trail, logged } = trailBed();
+  const { trail, logged } = trailFixture();
   for (let index = 0; index < 100; index++) trail.count('anonymous', { ...EVENT, address: '::1', action: `${index}` });
   trail.count('anonymous', { ...EVENT, address: '::2' });
   expect(logged.at(-1)).toMatchObject({ address: '::2' });
 });
 
 it("discards old records within a class, and keeps an administrator's", async () => {
-  const { trail, records } = trailBed(300);
+  const { trail, records } = trailFixture(300);
   trail.record('administrator', { ...EVENT, user: 'alice' });
   for (const user of ['operator', 'viewer', 'host', 'anonymous'] as const) {
     for (let index = 0; index < 10; index++) {
@@ -52,7 +52,7 @@ it("discards old records within a class, and keeps an administrator's", async ()
 });
 
 it('removes control characters, and continues after a torn record', async () => {
-  const { trail, records, logged, directory } = trailBed();
+  const { trail, records, logged, directory } = trailFixture();
   appendFileSync(join(directory, 'operator.jsonl'), '{}\n{"id":"torn');
   trail.record('operator', { ...EVENT, user: 'a\nb\u001b[2J', object: { name: 'c\u202ed\u009b' } });
   await expect.poll(records).toMatchObject([{ user: 'a b [2J', object: { name: 'c d' } }]);
@@ -60,7 +60,7 @@ it('removes control characters, and continues after a torn record', async () => 
 });
 
 it('follows no planted link, and logs and warns until the file is writable again', async () => {
-  const { trail, logged, directory } = trailBed();
+  const { trail, logged, directory } = trailFixture();
   const [file, victim] = [join(directory, 'operator.jsonl'), join(directory, 'victim')];
   appendFileSync(victim, '');
   symlinkSync(victim, file);

@@ -10,22 +10,22 @@ import { AuditTrail } from '../src/audit/audit-trail.ts';
 import { createApiClient } from '../src/client/index.ts';
 import { formatInvitation } from '../src/http/invitation.ts';
 import { request } from '../src/http/node-http.ts';
-import { apiBed } from './fixtures.ts';
+import { apiFixture } from './fixtures.ts';
 
 const PASSWORD = 'a-secret-password';
 const ADDRESS = '192.0.2.7';
 
-async function auditBed() {
-  const bed = apiBed();
-  onTestFinished(() => bed.remove());
+async function auditFixture() {
+  const fixture = apiFixture();
+  onTestFinished(() => fixture.remove());
   const logged: unknown[] = [];
   const clock = { ms: 0, nowMs: () => clock.ms };
-  await bed.start({
+  await fixture.start({
     tls: null,
     clock,
     log: { ...silentLog, log: (_, message, fields) => void logged.push({ message, ...fields }) },
   });
-  const { socketPath } = bed;
+  const { socketPath } = fixture;
   const local = createApiClient({ socketPath, user: 'root' });
   await local.putUser('alice', PASSWORD, 'administrator');
   await local.putUser('vera', PASSWORD, 'viewer');
@@ -46,13 +46,13 @@ async function auditBed() {
   const signIn = async (name: string, password = PASSWORD) =>
     (await call('POST /api/v1/session', '', { name, password })).token ?? '';
   const records = async () => (await local.audit.list({ limit: 1000 })).records;
-  return { ...bed, local, logged, clock, call, signIn, records };
+  return { ...fixture, local, logged, clock, call, signIn, records };
 }
 
 const total = (records: AuditListing['records']): number => records.reduce((sum, { count }) => sum + count, 0);
 
 it('checks and records a command without computing the status', async () => {
-  const { local, service } = await auditBed();
+  const { local, service } = await auditFixture();
   const status = vi.spyOn(service, 'status');
   await local.configure({ document: 'cluster: nyx', origin: 'new.yaml' }, null);
   await local.standby(service.names().nodes.slice(0, 1), false, null);
@@ -60,7 +60,7 @@ it('checks and records a command without computing the status', async () => {
 });
 
 it('records each change and each refusal of every route once, without text that may be a secret', async () => {
-  const { call, signIn, records, logged, service } = await auditBed();
+  const { call, signIn, records, logged, service } = await auditFixture();
   // Unlike a real cluster, the scripted one would accept unknown names.
   service.refusal = new NyxError('NYX_CLUSTER_UNKNOWN_USER', `There is no ${PASSWORD}.`);
   const [alice, vera] = [await signIn('alice'), await signIn('vera')];
@@ -86,7 +86,7 @@ it('records each change and each refusal of every route once, without text that 
 });
 
 it('names the user, the credential, the address and the object, in the log too', async () => {
-  const { call, signIn, records, logged, local } = await auditBed();
+  const { call, signIn, records, logged, local } = await auditFixture();
   await signIn('alice', 'a wrong guess');
   await signIn(PASSWORD);
   const alice = await signIn('alice');
@@ -116,7 +116,7 @@ it('names the user, the credential, the address and the object, in the log too',
 });
 
 it('stores a change while it runs, and its result although the client has disconnected', async () => {
-  const { call, signIn, records, service, directory } = await auditBed();
+  const { call, signIn, records, service, directory } = await auditFixture();
   const settled = Promise.withResolvers<typeof service.outcome>();
   const client = new AbortController();
   service.settle = () => {
@@ -136,7 +136,7 @@ it('stores a change while it runs, and its result although the client has discon
 });
 
 it("limits a user's own changes for an hour, and marks them as self-service", async () => {
-  const { call, signIn, service, clock } = await auditBed();
+  const { call, signIn, service, clock } = await auditFixture();
   const signOut = async (name: string) => (await call('DELETE /api/v1/session', await signIn(name))).code;
   for (let count = 0; count < 10; count++) expect(await signOut('vera')).toBeUndefined();
   expect(await signOut('vera')).toBe('NYX_API_TOO_MANY_CHANGES');
@@ -148,7 +148,7 @@ it("limits a user's own changes for an hour, and marks them as self-service", as
 });
 
 it('logs only the first few internal errors of a route', async () => {
-  const { call, signIn, service, logged } = await auditBed();
+  const { call, signIn, service, logged } = await auditFixture();
   const vera = await signIn('vera');
   service.configurationHistory = () => {
     throw new Error('a bug');
@@ -159,7 +159,7 @@ it('logs only the first few internal errors of a route', async () => {
 });
 
 it('refuses a request whose session ends while its record is being written', async () => {
-  const { call, signIn, local } = await auditBed();
+  const { call, signIn, local } = await auditFixture();
   const alice = await signIn('alice');
   const begin = vi.spyOn(AuditTrail.prototype, 'begin');
   onTestFinished(() => begin.mockRestore());
@@ -168,13 +168,13 @@ it('refuses a request whose session ends while its record is being written', asy
 });
 
 it('records the role, and that a password was set', async () => {
-  const { call, signIn, records } = await auditBed();
+  const { call, signIn, records } = await auditFixture();
   await call('PUT /api/v1/users/vera', await signIn('alice'), { role: 'administrator', password: PASSWORD });
   expect((await records()).at(-1)?.object).toMatchObject({ name: 'vera', role: 'administrator', changed: 'password' });
 });
 
 it('keeps every kind of credential out of the responses, the records, the log and the commands of every route', async () => {
-  const { call, signIn, records, logged, local, service } = await auditBed();
+  const { call, signIn, records, logged, local, service } = await auditFixture();
   const alice = await signIn('alice');
   const credentials = [
     alice,
@@ -206,7 +206,7 @@ it('keeps every kind of credential out of the responses, the records, the log an
 });
 
 it('records a request that changes nothing as unchanged, without a name that may be a secret', async () => {
-  const { local, records, service } = await auditBed();
+  const { local, records, service } = await auditFixture();
   service.submit = async () => ({ seq: 1, version: 1, summary: '', isUnchanged: true });
   await local.revokeToken(PASSWORD);
   await local.withdrawInvitation(PASSWORD);
@@ -220,7 +220,7 @@ it('records a request that changes nothing as unchanged, without a name that may
 });
 
 it("counts an operator's changes after the first hundred in an hour, and still records those of a colleague", async () => {
-  const { call, signIn, records, local } = await auditBed();
+  const { call, signIn, records, local } = await auditFixture();
   for (const name of ['otto', 'olga']) await local.putUser(name, PASSWORD, 'operator');
   const [otto, olga] = [await signIn('otto'), await signIn('olga')];
   for (const token of [...Array(130).fill(otto), olga, olga, olga]) await call('POST /api/v1/cleanup', token);
@@ -230,7 +230,7 @@ it("counts an operator's changes after the first hundred in an hour, and still r
 });
 
 it('accepts changes that need no quorum only from root while the node may have missed a revocation', async () => {
-  const { call, signIn, local, service } = await auditBed();
+  const { call, signIn, local, service } = await auditFixture();
   const alice = await signIn('alice');
   const confirm = ['nyx-secondary'];
   expect(await call('POST /api/v1/recovery', alice, { confirm })).toMatchObject({ changed: true });
@@ -254,7 +254,7 @@ it('accepts changes that need no quorum only from root while the node may have m
 });
 
 it('names the node that a configuration removes', async () => {
-  const { call, signIn, records, service } = await auditBed();
+  const { call, signIn, records, service } = await auditFixture();
   const submit = service.submit.bind(service);
   service.submit = (...given) => {
     service.show({ ...service.status(), nodes: service.status().nodes.slice(0, 1) });

@@ -9,30 +9,30 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createApiClient } from '../src/client/index.ts';
 import type { KeyAndChain } from '../src/http/schemas.ts';
 import type { CertificateSource } from '../src/tls/certificate.ts';
-import { type ApiBed, apiBed, CERTIFICATE_SOURCE, systemPorts } from './fixtures.ts';
+import { type ApiFixture, apiFixture, CERTIFICATE_SOURCE, systemPorts } from './fixtures.ts';
 import { createCertificate, type Request } from './openssl.ts';
 import { scriptedEquipment } from './scripted-equipment.ts';
 
 const DAY_MS = 86_400_000;
 
-let bed: ApiBed;
+let fixture: ApiFixture;
 let source: CertificateSource;
 let passedMs: number;
 beforeEach(() => {
-  bed = apiBed();
+  fixture = apiFixture();
   source = CERTIFICATE_SOURCE;
   passedMs = 0;
 });
-afterEach(() => bed.remove());
+afterEach(() => fixture.remove());
 
 const start = () =>
-  bed.start({
+  fixture.start({
     certificateSource: async () => source,
     wallClock: { epochMs: () => systemPorts.wallClock.epochMs() + passedMs },
   });
 
-const local = () => createApiClient({ socketPath: bed.socketPath });
-const fileOf = (name: string): string => join(bed.directory, 'lib', name);
+const local = () => createApiClient({ socketPath: fixture.socketPath });
+const fileOf = (name: string): string => join(fixture.directory, 'lib', name);
 
 /** Connects like a browser that trusts the given CA. Without a CA, accepts any certificate. */
 function connectTo(address: string | null, authority: string | null, servername?: string): Promise<TLSSocket> {
@@ -54,9 +54,9 @@ async function shownAt(address: string | null): Promise<X509Certificate> {
   return certificate;
 }
 
-const create = (request: Request = {}): KeyAndChain => createCertificate(bed.directory, request);
+const create = (request: Request = {}): KeyAndChain => createCertificate(fixture.directory, request);
 const fingerprintOf = ({ certificatePem }: KeyAndChain): string => new X509Certificate(certificatePem).fingerprint256;
-const problemCodes = (): string[] => (bed.reports.at(-1) ?? []).map(({ code }) => code);
+const problemCodes = (): string[] => (fixture.reports.at(-1) ?? []).map(({ code }) => code);
 const CA = ['basicConstraints=critical,CA:TRUE'];
 
 /** Writes the files of a site certificate as a configuration management tool does. */
@@ -98,7 +98,7 @@ describe('the cluster CA', () => {
     const { token } = await local().createToken('reader', 'viewer');
     const reader = createApiClient({ url: `https://${address}`, token, fingerprint: fingerprint ?? '' });
     const events = reader.followEvents(0)[Symbol.asyncIterator]();
-    bed.service.append('command', 'before');
+    fixture.service.append('command', 'before');
     expect(await events.next()).toMatchObject({ done: false });
 
     source = { ...source, clusterKey: new Uint8Array(32).fill(8) };
@@ -106,7 +106,7 @@ describe('the cluster CA', () => {
     await expect.poll(async () => (await shownAt(address)).publicKey.equals(before.publicKey)).toBe(false);
     await expect(connectTo(address, authority, 'nyx.invalid')).rejects.toThrow('certificate');
     await expect(reader.status()).rejects.toMatchObject({ code: 'NYX_API_CERTIFICATE_MISMATCH' });
-    bed.service.append('command', 'after');
+    fixture.service.append('command', 'after');
     expect(await events.next()).toMatchObject({ done: false });
     await events.return?.();
   });
@@ -139,7 +139,7 @@ describe('a site certificate', () => {
 
   it('that another node has installed is served, unless this node has its own', async () => {
     const equipment = scriptedEquipment();
-    const { address } = (await bed.start({ equipment })).certificate();
+    const { address } = (await fixture.start({ equipment })).certificate();
     const [shared, own] = [create(), create()];
     const shown = async () => (await shownAt(address)).fingerprint256;
     await equipment.secrets.set(SITE_CERTIFICATE_SECRET, shared.certificatePem + shared.keyPem);

@@ -3,21 +3,21 @@ import { get, type IncomingMessage } from 'node:http';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { type ApiClient, createApiClient, type FollowedEvent } from '../src/client/index.ts';
 import type { StartedApi } from '../src/index.ts';
-import { type ApiBed, apiBed } from './fixtures.ts';
+import { type ApiFixture, apiFixture } from './fixtures.ts';
 
-let bed: ApiBed;
+let fixture: ApiFixture;
 let api: StartedApi;
 let client: ApiClient;
 let stop: AbortController;
 beforeEach(async () => {
-  bed = apiBed();
-  api = await bed.start({ tls: null });
-  client = createApiClient({ socketPath: bed.socketPath });
+  fixture = apiFixture();
+  api = await fixture.start({ tls: null });
+  client = createApiClient({ socketPath: fixture.socketPath });
   stop = new AbortController();
 });
 afterEach(async () => {
   stop.abort();
-  await bed.remove();
+  await fixture.remove();
 });
 
 /** Returns the sequence numbers of the next `count` events of a stream, or a `missed` marker for a gap. */
@@ -32,7 +32,7 @@ async function take(following: AsyncIterator<FollowedEvent>, count: number): Pro
 }
 
 const append = (count: number): void => {
-  for (let index = 0; index < count; index++) bed.service.append('settled', `Entry ${index}.`);
+  for (let index = 0; index < count; index++) fixture.service.append('settled', `Entry ${index}.`);
 };
 
 describe('following the event log', () => {
@@ -48,7 +48,7 @@ describe('following the event log', () => {
     append(5);
     const answer = await new Promise<IncomingMessage>((resolve, reject) => {
       const request = get(
-        { socketPath: bed.socketPath, path: '/api/v1/events?after=0', headers: { 'last-event-id': '3' } },
+        { socketPath: fixture.socketPath, path: '/api/v1/events?after=0', headers: { 'last-event-id': '3' } },
         resolve,
       );
       request.once('error', reject);
@@ -64,7 +64,7 @@ describe('following the event log', () => {
 
   it('first reports that older entries were discarded', async () => {
     append(6);
-    bed.service.oldest = 5;
+    fixture.service.oldest = 5;
     const following = client.followEvents(2, stop.signal)[Symbol.asyncIterator]();
     expect(await take(following, 3)).toEqual(['missed before 5', 5, 6]);
     expect(await client.events(2)).toMatchObject({ missed: true, oldest: 5 });
@@ -78,19 +78,19 @@ describe('following the event log', () => {
     await api.close();
     await expect(following.next()).rejects.toMatchObject({ code: 'NYX_API_UNREACHABLE' });
     append(1);
-    await bed.start({ tls: null });
+    await fixture.start({ tls: null });
     const again = client.followEvents(2, stop.signal)[Symbol.asyncIterator]();
     expect(await take(again, 1)).toEqual([3]);
   });
 
   it('removes its listener when the client disconnects', async () => {
-    const before = bed.service.listenerCount;
+    const before = fixture.service.listenerCount;
     const following = client.followEvents(0, stop.signal)[Symbol.asyncIterator]();
     append(1);
     expect(await take(following, 1)).toEqual([1]);
     stop.abort();
     expect((await following.next()).done).toBe(true);
-    await expect.poll(() => bed.service.listenerCount, { timeout: 10_000 }).toBe(before);
+    await expect.poll(() => fixture.service.listenerCount, { timeout: 10_000 }).toBe(before);
   });
 });
 
@@ -98,7 +98,7 @@ describe('following the status', () => {
   it('yields the status immediately and after a change', async () => {
     const following = client.followStatus(stop.signal)[Symbol.asyncIterator]();
     expect((await following.next()).value).toMatchObject({ settled: true });
-    bed.service.show({ settled: false });
+    fixture.service.show({ settled: false });
     expect((await following.next()).value).toMatchObject({ settled: false });
   });
 
@@ -106,7 +106,7 @@ describe('following the status', () => {
     const following = client.followStatus(stop.signal)[Symbol.asyncIterator]();
     await following.next();
     for (let version = 1; version <= 50; version++) {
-      bed.service.show({ configuration: { version, digest: '', author: '' } });
+      fixture.service.show({ configuration: { version, digest: '', author: '' } });
     }
     let version = 0;
     while (version < 50) version = (await following.next()).value.configuration.version;
@@ -117,9 +117,9 @@ describe('following the status', () => {
 describe('the live stream', () => {
   it('does not recompute the status while nothing changes', async () => {
     append(1);
-    const made = vi.spyOn(bed.service, 'status');
+    const made = vi.spyOn(fixture.service, 'status');
     const answer = await new Promise<IncomingMessage>((resolve, reject) => {
-      get({ socketPath: bed.socketPath, path: '/api/v1/live?after=0' }, resolve).once('error', reject);
+      get({ socketPath: fixture.socketPath, path: '/api/v1/live?after=0' }, resolve).once('error', reject);
     });
     answer.setEncoding('utf8');
     const countBySign: number[] = [];

@@ -111,7 +111,7 @@ const ADOPTED_HOST: HostState = {
   unrestorableFiles: [],
 };
 
-export interface ApiBed {
+export interface ApiFixture {
   readonly service: ScriptedCluster;
   readonly directory: string;
   readonly socketPath: string;
@@ -123,7 +123,7 @@ export interface ApiBed {
 }
 
 /** Creates a fixture that starts a real API, with listeners and files. */
-export function apiBed(service = new ScriptedCluster()): ApiBed {
+export function apiFixture(service = new ScriptedCluster()): ApiFixture {
   const directory = temporaryDirectory();
   const socketPath = join(directory.path, 'run', 'api.sock');
   const started: StartedApi[] = [];

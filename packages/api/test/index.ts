@@ -1,5 +1,5 @@
 /** Fixtures exported for the tests of the API's clients. */
-export { apiBed, CERTIFICATE_SOURCE, noRegistry, TEST_LISTENER } from './fixtures.ts';
+export { apiFixture, CERTIFICATE_SOURCE, noRegistry, TEST_LISTENER } from './fixtures.ts';
 export * as recoveries from './recoveries.ts';
 export { ScriptedCluster } from './scripted-cluster.ts';
 export { scriptedEquipment } from './scripted-equipment.ts';

@@ -7,7 +7,7 @@ import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { CLIENT_ADDRESS_HEADER } from '../src/access/client-address.ts';
 import { languageOf } from '../src/http/language.ts';
 import { visibleText } from '../src/server/redaction.ts';
-import { apiBed, localApi } from './fixtures.ts';
+import { apiFixture, localApi } from './fixtures.ts';
 import { ScriptedCluster } from './scripted-cluster.ts';
 
 beforeEach(keepMessagesAsData);
@@ -46,13 +46,13 @@ it('answers concurrent requests with the same error code, each in its own langua
 });
 
 it('streams one change to two readers in their own languages', async () => {
-  const bed = apiBed();
-  onTestFinished(() => bed.remove());
-  await bed.start({ tls: null });
+  const fixture = apiFixture();
+  onTestFinished(() => fixture.remove());
+  await fixture.start({ tls: null });
   const received = { ja: '', en: '' };
   for (const language of ['ja', 'en'] as const) {
     const request = {
-      socketPath: bed.socketPath,
+      socketPath: fixture.socketPath,
       path: '/api/v1/live?after=0',
       headers: { 'accept-language': language },
     };
@@ -62,8 +62,8 @@ it('streams one change to two readers in their own languages', async () => {
       received[language] += text;
     });
   }
-  bed.service.append('node-joined', t`${'alpha'} joined the cluster`);
-  bed.service.show({ manager: { ...bed.service.status().manager, reason: t`${'alpha'} is the DC` } });
+  fixture.service.append('node-joined', t`${'alpha'} joined the cluster`);
+  fixture.service.show({ manager: { ...fixture.service.status().manager, reason: t`${'alpha'} is the DC` } });
   await expect
     .poll(() => received, { timeout: 20_000 })
     .toEqual({
@@ -100,12 +100,12 @@ it('translates the errors of an anonymous client, and quotes its text unchanged'
 });
 
 it('ends only the stream if a status cannot be rendered', async () => {
-  const bed = apiBed();
-  onTestFinished(() => bed.remove());
-  await bed.start({ tls: null });
-  const request = { socketPath: bed.socketPath, path: '/api/v1/live?after=0' };
+  const fixture = apiFixture();
+  onTestFinished(() => fixture.remove());
+  await fixture.start({ tls: null });
+  const request = { socketPath: fixture.socketPath, path: '/api/v1/live?after=0' };
   const stream = await new Promise<IncomingMessage>((resolve) => get(request, resolve));
-  vi.spyOn(bed.service, 'status').mockImplementationOnce(() => JSON.parse(''));
-  bed.service.show({});
+  vi.spyOn(fixture.service, 'status').mockImplementationOnce(() => JSON.parse(''));
+  fixture.service.show({});
   await expect(stream.toArray()).rejects.toThrow('aborted');
 });

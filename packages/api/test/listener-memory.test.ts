@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { connect, type TLSSocket } from 'node:tls';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { createApiClient } from '../src/client/index.ts';
-import { apiBed } from './fixtures.ts';
+import { apiFixture } from './fixtures.ts';
 
 const MIB = 2 ** 20;
 const FRAME = { data: 0, headers: 1, settings: 4, ping: 6, unknown: 0xee } as const;
@@ -18,20 +18,20 @@ const END_HEADERS = 4;
 const INITIAL_WINDOW_SIZE = 4;
 const PING_PAYLOAD = Buffer.from('all read');
 
-const bed = apiBed();
+const fixture = apiFixture();
 const clients: { destroy(): void }[] = [];
 let port = 0;
 let idleBytes = 0;
 let authorization = '';
 
 beforeAll(async () => {
-  mkdirSync(join(bed.directory, 'console'));
-  writeFileSync(join(bed.directory, 'console', 'index.html'), Buffer.alloc(MIB));
-  const api = await bed.start({
+  mkdirSync(join(fixture.directory, 'console'));
+  writeFileSync(join(fixture.directory, 'console', 'index.html'), Buffer.alloc(MIB));
+  const api = await fixture.start({
     listener: { program: new URL('./measured-listener-program.ts', import.meta.url), account: null },
   });
   port = Number(api.certificate().address?.split(':').at(-1));
-  authorization = `Bearer ${(await createApiClient({ socketPath: bed.socketPath }).createToken('stolen', 'viewer')).token}`;
+  authorization = `Bearer ${(await createApiClient({ socketPath: fixture.socketPath }).createToken('stolen', 'viewer')).token}`;
   await ask(route('GET', '/healthz'), '');
   idleBytes = await retainedBytes();
 });
@@ -39,11 +39,11 @@ afterEach(() => {
   for (const client of clients.splice(0)) client.destroy();
 });
 afterAll(async () => {
-  await bed.remove();
+  await fixture.remove();
 });
 
 async function retainedBytes(): Promise<number> {
-  const [data] = await once(createConnection(join(bed.socketPath, '../listener/memory.sock')), 'data');
+  const [data] = await once(createConnection(join(fixture.socketPath, '../listener/memory.sock')), 'data');
   return Number(String(data));
 }
 

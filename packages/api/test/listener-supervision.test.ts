@@ -7,24 +7,24 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vit
 import { createApiClient } from '../src/client/index.ts';
 import { ListenerControl } from '../src/io/listener-control.ts';
 import { openListenerSockets } from '../src/io/listener-sockets.ts';
-import { type ApiBed, apiBed } from './fixtures.ts';
+import { type ApiFixture, apiFixture } from './fixtures.ts';
 
 const DEADLINE = { timeout: 30_000 };
-let bed: ApiBed;
+let fixture: ApiFixture;
 beforeEach(() => {
-  bed = apiBed();
+  fixture = apiFixture();
 });
-afterEach(() => bed.remove());
+afterEach(() => fixture.remove());
 
-const local = () => createApiClient({ socketPath: bed.socketPath });
-const problems = () => (bed.reports.at(-1) ?? []).map(({ message }) => message).join();
-const listenerPid = () => Number(String(execFileSync('pgrep', ['-f', `console=${bed.directory}`])));
+const local = () => createApiClient({ socketPath: fixture.socketPath });
+const problems = () => (fixture.reports.at(-1) ?? []).map(({ message }) => message).join();
+const listenerPid = () => Number(String(execFileSync('pgrep', ['-f', `console=${fixture.directory}`])));
 
 it('retries a port that is taken, and warns until it is free', async () => {
   const squatter = createServer().listen(0, '127.0.0.9');
   await once(squatter, 'listening');
   const { port } = squatter.address() as AddressInfo;
-  const api = await bed.start({ tls: () => ({ hosts: ['127.0.0.9'], port }) });
+  const api = await fixture.start({ tls: () => ({ hosts: ['127.0.0.9'], port }) });
   expect(problems()).toContain('already in use');
   expect(api.certificate().address).toBeNull();
   squatter.close();
@@ -33,20 +33,20 @@ it('retries a port that is taken, and warns until it is free', async () => {
 });
 
 it('serves the other addresses while one is missing', async () => {
-  const api = await bed.start({ tls: () => ({ hosts: ['192.0.2.77', '127.0.0.1'], port: 0 }) });
+  const api = await fixture.start({ tls: () => ({ hosts: ['192.0.2.77', '127.0.0.1'], port: 0 }) });
   expect(problems()).toContain('does not have that address');
   expect(api.certificate().address).toContain('127.0.0.1');
 });
 
 it('restarts a killed listener, and reports both changes', async () => {
-  const api = await bed.start();
+  const api = await fixture.start();
   process.kill(listenerPid(), 'SIGKILL');
-  await expect.poll(() => bed.reports.map(({ length }) => length), DEADLINE).toEqual([1, 0]);
+  await expect.poll(() => fixture.reports.map(({ length }) => length), DEADLINE).toEqual([1, 0]);
   expect(api.certificate().address).not.toBeNull();
 });
 
 it('answers root and shuts down while the listener hangs', async () => {
-  const api = await bed.start();
+  const api = await fixture.start();
   process.kill(listenerPid(), 'SIGSTOP');
   expect((await local().certificate()).fingerprint).not.toBeNull();
   await api.close();
@@ -71,9 +71,9 @@ describe('a hostile listener', () => {
     const pem = { keyPem: '', certificatePem: '' };
     control.send({ hosts: ['::'], port: 2224, certificate: { cluster: pem, default: pem } });
     const handlers = { request: () => seen.requests++, control: (socket: Socket) => control.accept(socket) };
-    onTestFinished((await openListenerSockets(bed.directory, null, handlers)).close);
+    onTestFinished((await openListenerSockets(fixture.directory, null, handlers)).close);
     const open = (name: string): Socket => {
-      const socket = connect(join(bed.directory, name)).on('error', () => {});
+      const socket = connect(join(fixture.directory, name)).on('error', () => {});
       onTestFinished(() => void socket.destroy());
       return socket;
     };

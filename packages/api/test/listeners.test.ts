@@ -8,23 +8,23 @@ import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createApiClient, parseInvitation } from '../src/client/index.ts';
 import { formatInvitation } from '../src/http/invitation.ts';
-import { type ApiBed, apiBed } from './fixtures.ts';
+import { type ApiFixture, apiFixture } from './fixtures.ts';
 
-let bed: ApiBed;
+let fixture: ApiFixture;
 beforeEach(() => {
-  bed = apiBed();
+  fixture = apiFixture();
 });
-afterEach(() => bed.remove());
+afterEach(() => fixture.remove());
 
-const local = () => createApiClient({ socketPath: bed.socketPath });
+const local = () => createApiClient({ socketPath: fixture.socketPath });
 
 /** Starts an API and creates an administrator's and a viewer's token. */
-async function remoteBed() {
-  const api = await bed.start();
+async function remoteFixture() {
+  const api = await fixture.start();
   const { fingerprint, address } = api.certificate();
   const admin = await local().createToken('alice', 'administrator');
   const read = await local().createToken('monitoring', 'viewer');
-  bed.service.commands.length = 0;
+  fixture.service.commands.length = 0;
   const remote = (token: string, shown = fingerprint ?? '') =>
     createApiClient({ url: `https://${address}`, token, fingerprint: shown });
   return { api, fingerprint: fingerprint ?? '', address: address ?? '', admin, read, remote };
@@ -32,25 +32,25 @@ async function remoteBed() {
 
 describe('the socket', () => {
   it('is accessible only to its owner', async () => {
-    await bed.start({ tls: null });
-    expect(statSync(bed.socketPath).mode & 0o777).toBe(0o600);
+    await fixture.start({ tls: null });
+    expect(statSync(fixture.socketPath).mode & 0o777).toBe(0o600);
     expect(await local().status()).toMatchObject({ cluster: 'nyx' });
   });
 
   it('replaces a stale socket file, but not one that is in use', async () => {
-    const first = await bed.start({ tls: null });
-    await expect(bed.start({ tls: null })).rejects.toMatchObject({ code: 'NYX_API_SOCKET_IN_USE' });
+    const first = await fixture.start({ tls: null });
+    await expect(fixture.start({ tls: null })).rejects.toMatchObject({ code: 'NYX_API_SOCKET_IN_USE' });
     expect(await local().status()).toMatchObject({ cluster: 'nyx' });
     await first.close();
-    writeFileSync(bed.socketPath, '');
-    await bed.start({ tls: null });
+    writeFileSync(fixture.socketPath, '');
+    await fixture.start({ tls: null });
     expect(await local().status()).toMatchObject({ cluster: 'nyx' });
   });
 
   it('delivers a pending response when the API shuts down', async () => {
-    const api = await bed.start({ tls: null });
+    const api = await fixture.start({ tls: null });
     const outcome = { settled: true, moved: [], restarted: [], blocked: [], incidents: [], errors: [] };
-    bed.service.settle = async () => {
+    fixture.service.settle = async () => {
       void api.close();
       return outcome;
     };
@@ -58,10 +58,10 @@ describe('the socket', () => {
   });
 
   it('responds to invalid HTTP with a problem document and keeps working', async () => {
-    await bed.start({ tls: null });
+    await fixture.start({ tls: null });
     const answer = await new Promise<string>((resolve) => {
       let text = '';
-      const socket = connect({ path: bed.socketPath }, () => socket.write('garbage\r\n\r\n'));
+      const socket = connect({ path: fixture.socketPath }, () => socket.write('garbage\r\n\r\n'));
       socket.setEncoding('utf8');
       socket.on('data', (part) => {
         text += part;
@@ -73,10 +73,10 @@ describe('the socket', () => {
   });
 
   it('survives arbitrary bytes', async () => {
-    await bed.start({ tls: null });
+    await fixture.start({ tls: null });
     const send = (bytes: Uint8Array) =>
       new Promise<void>((resolve) => {
-        const socket = connect({ path: bed.socketPath }, () => socket.end(bytes));
+        const socket = connect({ path: fixture.socketPath }, () => socket.end(bytes));
         socket.on('error', () => {});
         socket.on('close', () => resolve());
         socket.resume();
@@ -88,9 +88,9 @@ describe('the socket', () => {
 
 describe('a token', () => {
   it('of an administrator can make changes, and of a viewer can only query', async () => {
-    const { admin, read, remote } = await remoteBed();
+    const { admin, read, remote } = await remoteFixture();
     await remote(admin.token).standby(['nyx-primary'], false, null);
-    expect(bed.service.commands).toHaveLength(1);
+    expect(fixture.service.commands).toHaveLength(1);
     expect(await remote(read.token).status()).toMatchObject({ cluster: 'nyx' });
     expect(await remote(read.token).checkConfiguration('a: 1', 'x')).toMatchObject({ valid: true });
     for (const refused of [
@@ -100,11 +100,11 @@ describe('a token', () => {
     ]) {
       await expect(refused()).rejects.toMatchObject({ code: 'NYX_API_FORBIDDEN', data: { status: 403 } });
     }
-    expect(bed.service.commands).toHaveLength(1);
+    expect(fixture.service.commands).toHaveLength(1);
   });
 
   it('is rejected if it is unknown or revoked', async () => {
-    const { admin, remote } = await remoteBed();
+    const { admin, remote } = await remoteFixture();
     await expect(remote('nyx_wrong').status()).rejects.toMatchObject({ code: 'NYX_API_UNAUTHENTICATED' });
     await local().revokeToken('alice');
     await expect(remote(admin.token).status()).rejects.toMatchObject({ code: 'NYX_API_UNAUTHENTICATED' });
@@ -112,23 +112,23 @@ describe('a token', () => {
   });
 
   it('survives a restart, and its secret is not stored', async () => {
-    const { api, admin, fingerprint } = await remoteBed();
+    const { api, admin, fingerprint } = await remoteFixture();
     await api.close();
-    const again = await bed.start();
+    const again = await fixture.start();
     expect(again.certificate().fingerprint).toBe(fingerprint);
     const remote = createApiClient({ url: `https://${again.certificate().address}`, token: admin.token, fingerprint });
     expect(await remote.tokens()).toMatchObject([{ name: 'alice', role: 'administrator' }, { name: 'monitoring' }]);
     expect(JSON.stringify(await remote.tokens())).not.toContain('sha256');
-    expect(JSON.stringify(bed.service.users.grants())).not.toContain(admin.token);
+    expect(JSON.stringify(fixture.service.users.grants())).not.toContain(admin.token);
   });
 
   it('must have a unique name', async () => {
-    await remoteBed();
+    await remoteFixture();
     await expect(local().createToken('alice', 'viewer')).rejects.toMatchObject({ code: 'NYX_API_TOKEN_EXISTS' });
   });
 
   it('is rate limited after many wrong guesses, while a valid token still works', async () => {
-    const { remote, admin } = await remoteBed();
+    const { remote, admin } = await remoteFixture();
     const codes = new Set<string>();
     for (let attempt = 0; attempt < 12; attempt++) {
       await remote(`nyx_guess${attempt}`)
@@ -141,17 +141,17 @@ describe('a token', () => {
   });
 
   it('is not counted as a guess if it is missing', async () => {
-    const { remote } = await remoteBed();
+    const { remote } = await remoteFixture();
     for (let attempt = 0; attempt < 20; attempt++) {
       await expect(remote('').status()).rejects.toMatchObject({ code: 'NYX_API_UNAUTHENTICATED' });
     }
   });
 
   it('that is revoked ends its own streams immediately, and no others', async () => {
-    const { admin, read, remote } = await remoteBed();
-    const { seq } = bed.service.append('settled', 'Earlier.');
+    const { admin, read, remote } = await remoteFixture();
+    const { seq } = fixture.service.append('settled', 'Earlier.');
     const [revoked, other] = [read, admin].map(({ token }) => remote(token).followEvents(seq)[Symbol.asyncIterator]());
-    bed.service.append('settled', 'Before.');
+    fixture.service.append('settled', 'Before.');
     expect([await revoked?.next(), await other?.next()]).toMatchObject([{ done: false }, { done: false }]);
     await local().revokeToken('monitoring');
     await expect(revoked?.next()).rejects.toMatchObject({ code: 'NYX_API_UNREACHABLE' });
@@ -163,7 +163,7 @@ describe('a token', () => {
   });
 
   it('that is revoked while a request body is arriving makes no change', async () => {
-    const { admin, address } = await remoteBed();
+    const { admin, address } = await remoteFixture();
     const [host, port] = address.split(':');
     const socket = connectTls({ host: host ?? '', port: Number(port), rejectUnauthorized: false });
     const body = JSON.stringify({ nodes: 'all' });
@@ -177,14 +177,14 @@ describe('a token', () => {
     socket.write(body);
     const [answer] = await once(socket, 'data');
     expect(String(answer)).toContain('401 Unauthorized');
-    expect(bed.service.commands).toMatchObject([{ type: 'revoke-token' }]);
+    expect(fixture.service.commands).toMatchObject([{ type: 'revoke-token' }]);
     socket.destroy();
   });
 });
 
 describe('connection slots', () => {
   it('cannot be exhausted by idle connections', async () => {
-    const { admin, address, remote } = await remoteBed();
+    const { admin, address, remote } = await remoteFixture();
     const [host, port] = address.split(':');
     const silent = Array.from({ length: 300 }, () => connect({ host: host ?? '', port: Number(port) }));
     let closed = 0;
@@ -196,7 +196,7 @@ describe('connection slots', () => {
   });
 
   it('cannot be exhausted by the streams of one token', async () => {
-    const { admin, read, remote } = await remoteBed();
+    const { admin, read, remote } = await remoteFixture();
     const stop = new AbortController();
     const following = remote(admin.token).followStatus(stop.signal)[Symbol.asyncIterator]();
     await following.next();
@@ -207,7 +207,7 @@ describe('connection slots', () => {
       await Promise.all(streams.map((stream) => stream.next()));
     }
     expect(await remote(admin.token).status()).toMatchObject({ cluster: 'nyx' });
-    bed.service.show({ settled: false });
+    fixture.service.show({ settled: false });
     expect(await following.next()).toMatchObject({ value: { settled: false } });
     stop.abort();
   });
@@ -216,7 +216,7 @@ describe('connection slots', () => {
     ['streams of one token', 'GET', '/api/v1/live?after=0'],
     ['unfinished bodies', 'POST', '/api/v1/configuration/check'],
   ])('are counted per request, even with a hundred on one connection: %s', async (_, method, path) => {
-    const { admin, read, address, remote } = await remoteBed();
+    const { admin, read, address, remote } = await remoteFixture();
     const stop = new AbortController();
     const following = remote(admin.token).followStatus(stop.signal)[Symbol.asyncIterator]();
     await following.next();
@@ -234,7 +234,7 @@ describe('connection slots', () => {
     }
     await expect.poll(() => ended, { timeout: 20_000 }).toBeGreaterThanOrEqual(400 - 255);
     expect(await remote(admin.token).status()).toMatchObject({ cluster: 'nyx' });
-    bed.service.show({ settled: false });
+    fixture.service.show({ settled: false });
     expect(await following.next()).toMatchObject({ value: { settled: false } });
     stop.abort();
     for (const browser of browsers) browser.destroy();
@@ -243,18 +243,18 @@ describe('connection slots', () => {
 
 describe('the certificate', () => {
   it('is verified before anything is sent', async () => {
-    const { admin, remote, fingerprint } = await remoteBed();
+    const { admin, remote, fingerprint } = await remoteFixture();
     const other = fingerprint.replace(/^../, fingerprint.startsWith('00') ? '01' : '00');
     await expect(remote(admin.token, other).leave(false, null)).rejects.toMatchObject({
       code: 'NYX_API_CERTIFICATE_MISMATCH',
     });
-    expect(bed.service.commands).toEqual([]);
+    expect(fixture.service.commands).toEqual([]);
     expect(await remote(admin.token, fingerprint.replaceAll(':', '').toLowerCase()).status()).toBeDefined();
   });
 });
 
 it('refuses a step of a handover even to a remote administrator', async () => {
-  const { admin, remote } = await remoteBed();
+  const { admin, remote } = await remoteFixture();
   await expect(remote(admin.token).handover.step('stop-pacemaker')).rejects.toThrow('only through the local socket');
 });
 
@@ -262,8 +262,8 @@ describe('an invitation', () => {
   const newcomer = { name: 'gamma', addresses: ['10.77.1.3/24'] };
 
   /** Starts an API, creates an invitation, and returns a client that uses it. */
-  async function invitingBed() {
-    const { address } = (await bed.start()).certificate();
+  async function invitingFixture() {
+    const { address } = (await fixture.start()).certificate();
     const { invitation } = await local().invite();
     const bearer = (text: string) => {
       const { fingerprint, secret } = parseInvitation(text);
@@ -273,10 +273,10 @@ describe('an invitation', () => {
   }
 
   it('gives the node files to one host, repeatedly if needed, and to no other host', async () => {
-    const { invited } = await invitingBed();
+    const { invited } = await invitingFixture();
     expect(await invited.join(newcomer)).toMatchObject({ cluster: 'nyx', key: 'a key\n', secrets: { bmc: 'word' } });
     expect(await invited.join(newcomer)).toMatchObject({ cluster: 'nyx' });
-    expect(bed.service.newcomers[0]).toMatchObject({ newcomer, requester: { reason: 'invited gamma' } });
+    expect(fixture.service.newcomers[0]).toMatchObject({ newcomer, requester: { reason: 'invited gamma' } });
     await expect(invited.join({ ...newcomer, name: 'delta' })).rejects.toMatchObject({
       code: 'NYX_API_INVITATION_OVER',
       message: expect.stringContaining('already used by gamma'),
@@ -284,20 +284,20 @@ describe('an invitation', () => {
   });
 
   it('needs no commit before the cluster is created, admits one host, and ends with the creation', async () => {
-    const { configuration } = bed.service.status();
-    bed.service.show({ configuration: { ...configuration, version: 0 } });
-    const { invited } = await invitingBed();
+    const { configuration } = fixture.service.status();
+    fixture.service.show({ configuration: { ...configuration, version: 0 } });
+    const { invited } = await invitingFixture();
     expect(await invited.join(newcomer)).toMatchObject({ cluster: 'nyx' });
-    expect(bed.service.commands).toEqual([]);
+    expect(fixture.service.commands).toEqual([]);
     await expect(invited.join({ ...newcomer, name: 'delta' })).rejects.toMatchObject({
       code: 'NYX_API_INVITATION_OVER',
     });
-    bed.service.show({ configuration });
+    fixture.service.show({ configuration });
     await expect(invited.join(newcomer)).rejects.toMatchObject({ code: 'NYX_API_UNAUTHENTICATED' });
   });
 
   it('allows only joining, and a token does not allow joining', async () => {
-    const { invited, bearer, invitation } = await invitingBed();
+    const { invited, bearer, invitation } = await invitingFixture();
     const { token } = await local().createToken('alice', 'administrator');
     const { fingerprint } = parseInvitation(invitation);
     const admin = bearer(formatInvitation({ fingerprint, secret: Buffer.alloc(16).toString('base64url') }));
@@ -312,7 +312,7 @@ describe('an invitation', () => {
     const { address } = await local().certificate();
     const withToken = createApiClient({ url: `https://${address}`, token, fingerprint });
     await expect(withToken.join(newcomer)).rejects.toMatchObject({ code: 'NYX_API_FORBIDDEN' });
-    expect(bed.service.newcomers).toEqual([]);
+    expect(fixture.service.newcomers).toEqual([]);
   });
 
   it('is rejected if it is truncated or altered', () => {

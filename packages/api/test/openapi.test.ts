@@ -5,7 +5,7 @@ import { Ajv2020 } from 'ajv/dist/2020.js';
 import addFormats from 'ajv-formats';
 import type { FastifyInstance, InjectOptions, LightMyRequestResponse } from 'fastify';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { RingBed } from '../../membership/test/real-rings.ts';
+import { RingFixture } from '../../membership/test/real-rings.ts';
 import { localApi } from './fixtures.ts';
 import * as recoveries from './recoveries.ts';
 import { ScriptedCluster } from './scripted-cluster.ts';
@@ -239,7 +239,7 @@ describe('the API reference page', () => {
 describe('responses', () => {
   let app: FastifyInstance;
   const service = new ScriptedCluster();
-  const rings = new RingBed(1);
+  const rings = new RingFixture(1);
   beforeAll(async () => {
     const { registry } = await (await rings.start(0)).client();
     app = await localApi(service, [], async () => registry);

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { JournalEntry } from '@nyx/contract';
 import { expect, it, onTestFinished } from 'vitest';
 import { createApiClient } from '../src/client/index.ts';
-import { apiBed } from './fixtures.ts';
+import { apiFixture } from './fixtures.ts';
 import { ScriptedCluster } from './scripted-cluster.ts';
 
 function recovery(endMs: number, downtimeMs: number | null, causeSeq: number | null = null) {
@@ -19,29 +19,33 @@ it.each([
   ['has another format version', '{"formatVersion":2,"outages":[]}'],
   ['has invalid entries', '{"formatVersion":1,"outages":[{"seq":1}]}'],
 ])('does not overwrite a file that %s', async (_, text) => {
-  const bed = apiBed();
-  onTestFinished(() => bed.remove());
-  await (await bed.start({ tls: null })).close();
-  const path = join(bed.directory, 'lib', 'outages.json');
+  const fixture = apiFixture();
+  onTestFinished(() => fixture.remove());
+  await (await fixture.start({ tls: null })).close();
+  const path = join(fixture.directory, 'lib', 'outages.json');
   writeFileSync(path, text);
-  const api = await bed.start({ tls: null });
-  bed.service.append('service-back', 'shop is back', { resource: 'shop', parameters: recovery(0, 1000) });
+  const api = await fixture.start({ tls: null });
+  fixture.service.append('service-back', 'shop is back', { resource: 'shop', parameters: recovery(0, 1000) });
   await api.close();
   expect(readFileSync(path, 'utf8')).toBe(text);
 });
 
 it('keeps an outage and its causes after the event log has dropped them and the manager has restarted', async () => {
-  const bed = apiBed();
-  onTestFinished(() => bed.remove());
-  const api = await bed.start({ tls: null });
-  bed.service.append('node-lost', 'alpha is unreachable', { node: 'alpha' });
-  bed.service.append('link-down', 'something else');
-  bed.service.append('fencing-succeeded', 'alpha is off', { cause: 1 });
-  bed.service.append('service-back', 'shop is back', { cause: 1, resource: 'shop', parameters: recovery(0, 1000, 1) });
+  const fixture = apiFixture();
+  onTestFinished(() => fixture.remove());
+  const api = await fixture.start({ tls: null });
+  fixture.service.append('node-lost', 'alpha is unreachable', { node: 'alpha' });
+  fixture.service.append('link-down', 'something else');
+  fixture.service.append('fencing-succeeded', 'alpha is off', { cause: 1 });
+  fixture.service.append('service-back', 'shop is back', {
+    cause: 1,
+    resource: 'shop',
+    parameters: recovery(0, 1000, 1),
+  });
   await api.close();
-  bed.service.oldest = 5;
-  await bed.start({ tls: null });
-  const client = createApiClient({ socketPath: bed.socketPath });
+  fixture.service.oldest = 5;
+  await fixture.start({ tls: null });
+  const client = createApiClient({ socketPath: fixture.socketPath });
   expect((await client.events(0)).events).toEqual([]);
   expect((await client.incident(4)).events.map(({ seq }) => seq)).toEqual([1, 3, 4]);
   expect(await client.incidents({ resource: 'shop' })).toMatchObject([{ id: 1, outage: { services: ['shop'] } }]);
@@ -62,19 +66,19 @@ const back = (seq: number, day: number, awayMs: number | null): JournalEntry => 
 });
 
 it('serves an event of a later release, and keeps it when the saved outages are written again', async () => {
-  const bed = apiBed();
-  onTestFinished(() => bed.remove());
-  await (await bed.start({ tls: null })).close();
-  const path = join(bed.directory, 'lib', 'outages.json');
+  const fixture = apiFixture();
+  onTestFinished(() => fixture.remove());
+  await (await fixture.start({ tls: null })).close();
+  const path = join(fixture.directory, 'lib', 'outages.json');
   const later = { ...back(1, 1, 0), kind: 'later', code: 'later', parameters: {}, data: { list: [1] }, later: true };
   const ended = { ...back(2, 1, 1000), cause: 1, parameters: recovery(Date.UTC(2026, 0, 1, 0, 2), 1000, 1) };
-  for (const message of ['first', 'second']) bed.service.append('command', message);
-  bed.service.oldest = 3;
+  for (const message of ['first', 'second']) fixture.service.append('command', message);
+  fixture.service.oldest = 3;
   writeFileSync(path, JSON.stringify({ formatVersion: 1, outages: [[later, ended]] }));
-  const api = await bed.start({ tls: null });
+  const api = await fixture.start({ tls: null });
   const { message: _, ...kept } = later;
-  expect((await createApiClient({ socketPath: bed.socketPath }).incident(2)).events[0]).toMatchObject(kept);
-  bed.service.append('service-back', 'shop is back', { resource: 'shop', parameters: recovery(0, 1000) });
+  expect((await createApiClient({ socketPath: fixture.socketPath }).incident(2)).events[0]).toMatchObject(kept);
+  fixture.service.append('service-back', 'shop is back', { resource: 'shop', parameters: recovery(0, 1000) });
   await api.close();
   const { outages } = JSON.parse(readFileSync(path, 'utf8'));
   expect(outages).toHaveLength(2);

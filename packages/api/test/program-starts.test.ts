@@ -5,28 +5,28 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, it, onTestFinished } from 'vitest';
 import { sharedProbes } from '../../crm/src/io/recovery.ts';
-import { apiBed } from './fixtures.ts';
+import { apiFixture } from './fixtures.ts';
 
 const run = promisify(execFile);
 
 /** Returns a program, and a check that it has run at most once a second. */
 function countedProgram() {
-  const bed = apiBed();
-  onTestFinished(() => bed.remove());
-  const program = join(bed.directory, 'program');
+  const fixture = apiFixture();
+  onTestFinished(() => fixture.remove());
+  const program = join(fixture.directory, 'program');
   writeFileSync(program, '#!/bin/sh\necho >>"$0.starts"\n', { mode: 0o755 });
   const startMs = performance.now();
   const expectBounded = (): void => {
     const starts = readFileSync(`${program}.starts`).length;
     expect(starts).toBeLessThanOrEqual(1 + (performance.now() - startMs) / 1000);
   };
-  return { bed, program, expectBounded };
+  return { fixture, program, expectBounded };
 }
 
 it('metrics requests share one query of the volumes', async () => {
-  const { bed, program, expectBounded } = countedProgram();
-  await bed.start({ volumes: () => run(program).then(() => []), tls: null });
-  await run('curl', ['-sf', '--unix-socket', bed.socketPath, ...Array(30).fill('http://nyx/metrics')]);
+  const { fixture, program, expectBounded } = countedProgram();
+  await fixture.start({ volumes: () => run(program).then(() => []), tls: null });
+  await run('curl', ['-sf', '--unix-socket', fixture.socketPath, ...Array(30).fill('http://nyx/metrics')]);
   expectBounded();
 });
 

@@ -8,33 +8,33 @@ import { QueryWorker } from '@nyx/crm/query-worker';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { queryHandlers } from '../../crm/src/query-worker/query-handlers.ts';
 import { createApiClient } from '../src/client/index.ts';
-import { type ApiBed, apiBed } from './fixtures.ts';
+import { type ApiFixture, apiFixture } from './fixtures.ts';
 
 /** A query worker for which checking the file `/endless` never returns. */
 const PROGRAM = new URL('../../crm/test/query-worker/worker-program.ts', import.meta.url);
 const ENDLESS =
   'cluster: nyx\nkey-file: /endless\nnodes:\n  a: { id: 1, links: [10.0.0.1] }\n  b: { id: 2, links: [10.0.0.2] }\nfencing: unfenced\n';
 
-let bed: ApiBed;
+let fixture: ApiFixture;
 let queryWorker: QueryWorker;
 let asked: number;
 beforeEach(() => {
-  bed = apiBed();
+  fixture = apiFixture();
   queryWorker = new QueryWorker(PROGRAM);
   asked = 0;
-  bed.service.checkConfiguration = (text, origin, caller) => {
+  fixture.service.checkConfiguration = (text, origin, caller) => {
     asked += 1;
     return queryWorker.ask(caller, 'check', () => [text, origin, null]);
   };
 });
 afterEach(async () => {
   queryWorker.close();
-  await bed.remove();
+  await fixture.remove();
 });
 
 async function callers() {
-  const { fingerprint, address } = (await bed.start()).certificate();
-  const local = createApiClient({ socketPath: bed.socketPath });
+  const { fingerprint, address } = (await fixture.start()).certificate();
+  const local = createApiClient({ socketPath: fixture.socketPath });
   const { token } = await local.createToken('reader', 'viewer');
   const reader = createApiClient({ url: `https://${address}`, token, fingerprint: fingerprint ?? '' });
   return { local, reader };
@@ -58,7 +58,7 @@ it('endless queries from a read-only user do not block the manager', async () =>
 
 it("a read-only user cannot probe the host's files through a configuration check", async () => {
   const { check } = queryHandlers({ files: { inspect: () => null } });
-  bed.service.checkConfiguration = async (text, origin, _caller, scope?: CheckScope) =>
+  fixture.service.checkConfiguration = async (text, origin, _caller, scope?: CheckScope) =>
     check(text, origin, null, scope);
   const { local, reader } = await callers();
   const document = ENDLESS.replace('/endless', '/root/diary');

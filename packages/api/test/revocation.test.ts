@@ -1,19 +1,19 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { createApiClient, parseInvitation } from '../src/client/index.ts';
-import { apiBed } from './fixtures.ts';
+import { apiFixture } from './fixtures.ts';
 
 const PASSWORD = 'correct horse';
 const HOST = { name: 'gamma', addresses: ['10.77.1.3/24'] };
 const FORBIDDEN = { code: 'NYX_API_FORBIDDEN' };
 const DAY_MS = 86_400_000;
 
-async function started(bed = apiBed()) {
-  onTestFinished(() => bed.remove());
+async function started(fixture = apiFixture()) {
+  onTestFinished(() => fixture.remove());
   const world = { nowMs: Date.now(), key: new Uint8Array(32) };
-  const api = await bed.start({ wallClock: { epochMs: () => world.nowMs }, clusterKey: () => world.key });
+  const api = await fixture.start({ wallClock: { epochMs: () => world.nowMs }, clusterKey: () => world.key });
   const { address, fingerprint } = api.certificate();
   const as = (token: string) => createApiClient({ url: `https://${address}`, token, fingerprint: fingerprint ?? '' });
-  return { bed, api, world, as, root: createApiClient({ socketPath: bed.socketPath, user: 'root' }) };
+  return { fixture, api, world, as, root: createApiClient({ socketPath: fixture.socketPath, user: 'root' }) };
 }
 
 /** Gives the administrator alice one credential of each kind. The child and the invitation come from her token. */
@@ -83,10 +83,10 @@ it("creates no credential in a colleague's name, above its owner's role, or beyo
 });
 
 it.each(['demotion', 'removal'])('does not let administrators undo their own pending %s', async (event) => {
-  const { bed, root, token } = await granted();
-  const submit = bed.service.submit.bind(bed.service);
-  bed.service.submit = async (command, requester) => {
-    bed.service.submit = submit;
+  const { fixture, root, token } = await granted();
+  const submit = fixture.service.submit.bind(fixture.service);
+  fixture.service.submit = async (command, requester) => {
+    fixture.service.submit = submit;
     await (event === 'demotion' ? root.setRole('alice', 'viewer') : root.removeUser('alice'));
     return submit(command, requester);
   };
@@ -97,8 +97,8 @@ it.each(['demotion', 'removal'])('does not let administrators undo their own pen
 });
 
 it('withholds the key if it is rotated during a join', async () => {
-  const { bed, world, uses } = await granted();
-  bed.service.onCommand = () => world.key.fill(1);
+  const { fixture, world, uses } = await granted();
+  fixture.service.onCommand = () => world.key.fill(1);
   await expect(uses.invitation()).rejects.toMatchObject({ code: 'NYX_API_INVITATION_OVER' });
 });
 

@@ -10,7 +10,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { ROUTE_TABLE } from '../src/access/route-table.ts';
 import { formatPeerToken } from '../src/access/session-token.ts';
 import { createApiClient, parseInvitation } from '../src/client/index.ts';
-import { apiBed, systemPorts } from './fixtures.ts';
+import { apiFixture, systemPorts } from './fixtures.ts';
 
 const ROLES = ['viewer', 'operator', 'administrator'] as const;
 const PASSWORD = 'correct horse';
@@ -36,14 +36,14 @@ const DOCUMENTED = [...page.matchAll(/^\| `([A-Z]+ \/[^`]*)` \| ([^|]*) \|/gm)]
     ['GET /caller', 'authenticated'],
   ]);
 
-const bed = apiBed();
+const fixture = apiFixture();
 const credentials: [kind: string, token: string][] = [
   ['anonymous', ''],
   ['guess', 'nyx_guess'],
 ];
 beforeAll(async () => {
-  await bed.start();
-  const local = createApiClient({ socketPath: bed.socketPath, user: 'root' });
+  await fixture.start();
+  const local = createApiClient({ socketPath: fixture.socketPath, user: 'root' });
   for (const role of ROLES) {
     await local.putUser(role, PASSWORD, role);
     credentials.push([role, (await local.signIn({ name: role, password: PASSWORD })).token]);
@@ -52,12 +52,12 @@ beforeAll(async () => {
   credentials.push(['invitation', parseInvitation((await local.invite()).invitation).secret]);
   credentials.push(['peer', formatPeerToken('nyx-secondary', Math.floor(Date.now() / 1000) + 3600, systemPorts)]);
 });
-afterAll(() => bed.remove());
+afterAll(() => fixture.remove());
 
 async function statusOf(route: string, token: string, query = '?unheard=1'): Promise<number | undefined> {
   const [method, pattern = ''] = route.split(' ');
   const sent = request({
-    socketPath: join(dirname(bed.socketPath), 'listener', 'api.sock'),
+    socketPath: join(dirname(fixture.socketPath), 'listener', 'api.sock'),
     agent: false,
     method,
     // The unknown key makes an authorized request fail with 400 before it changes anything.
@@ -83,7 +83,7 @@ it.each(DOCUMENTED)('%s admits exactly: %s', async (route, access) => {
 it("leaves the fence devices out of an operator's cleanup", async () => {
   for (const [kind, token] of credentials.filter(([each]) => ALLOWED.operator?.includes(each))) {
     expect(await statusOf('POST /api/v1/cleanup', token, '')).toBe(202);
-    expect('skipsFenceDevices' in (bed.service.commands.at(-1) ?? {})).toBe(kind === 'operator');
+    expect('skipsFenceDevices' in (fixture.service.commands.at(-1) ?? {})).toBe(kind === 'operator');
   }
 });
 

@@ -7,10 +7,10 @@ import { text } from 'node:stream/consumers';
 import { connect } from 'node:tls';
 import { afterEach, describe, expect, it } from 'vitest';
 import { document } from '../../crm/test/core/two-nodes.ts';
-import { ManagerBed, reached } from '../../crm/test/io/managers-on-rings.ts';
+import { ManagerFixture, reached } from '../../crm/test/io/managers-on-rings.ts';
 import { type ApiClient, createApiClient } from '../src/client/index.ts';
 import { type StartedApi, startApi } from '../src/index.ts';
-import { type ApiBed, apiBed, CERTIFICATE_SOURCE, noRegistry, systemPorts, TEST_LISTENER } from './fixtures.ts';
+import { type ApiFixture, apiFixture, CERTIFICATE_SOURCE, noRegistry, systemPorts, TEST_LISTENER } from './fixtures.ts';
 import { scriptedEquipment } from './scripted-equipment.ts';
 
 const PASSWORD = 'correct horse';
@@ -30,22 +30,22 @@ const clientOf = (api: StartedApi, token: string): ApiClient => {
 };
 
 /** Starts an API with the users alice (admin) and bob (read-only). */
-async function signInBed(change: Parameters<ApiBed['start']>[0] = {}) {
-  const bed = apiBed();
-  closing.push(() => bed.remove());
-  const api = await bed.start(change);
-  const local = createApiClient({ socketPath: bed.socketPath, user: 'root' });
+async function signInFixture(change: Parameters<ApiFixture['start']>[0] = {}) {
+  const fixture = apiFixture();
+  closing.push(() => fixture.remove());
+  const api = await fixture.start(change);
+  const local = createApiClient({ socketPath: fixture.socketPath, user: 'root' });
   await local.putUser('alice', PASSWORD, 'administrator');
   await local.putUser('bob', PASSWORD, 'viewer');
   const anonymous = clientOf(api, '');
   const signIn = async (name: string, password = PASSWORD): Promise<ApiClient> =>
     clientOf(api, (await anonymous.signIn({ name, password })).token);
-  return { bed, api, local, anonymous, signIn };
+  return { fixture, api, local, anonymous, signIn };
 }
 
 describe('a session', () => {
   it("has its user's role and makes changes in that user's name", async () => {
-    const { bed, signIn } = await signInBed();
+    const { fixture, signIn } = await signInFixture();
     const [alice, bob] = [await signIn('alice'), await signIn('bob')];
     expect(await alice.session()).toMatchObject({
       name: 'alice',
@@ -53,12 +53,12 @@ describe('a session', () => {
       expiresAt: expect.any(String),
     });
     await alice.move('res_ip', null, null);
-    expect(bed.service.requesters.at(-1)).toMatchObject({
+    expect(fixture.service.requesters.at(-1)).toMatchObject({
       by: 'alice',
       credential: { user: 'alice', kind: 'session' },
     });
     expect(await bob.status()).toMatchObject({ cluster: 'nyx' });
-    const count = bed.service.commands.length;
+    const count = fixture.service.commands.length;
     for (const refused of [
       () => bob.move('res_ip', null, null),
       () => bob.users(),
@@ -69,11 +69,11 @@ describe('a session', () => {
     ]) {
       await expect(refused()).rejects.toMatchObject({ code: 'NYX_API_FORBIDDEN' });
     }
-    expect(bed.service.commands).toHaveLength(count);
+    expect(fixture.service.commands).toHaveLength(count);
   });
 
   it('ends with its streams when the user signs out, without affecting other users', async () => {
-    const { bed, signIn } = await signInBed();
+    const { fixture, signIn } = await signInFixture();
     const [alice, bob] = [await signIn('alice'), await signIn('bob')];
     const [ended, other] = [bob, alice].map((client) => client.followEvents(0)[Symbol.asyncIterator]());
     await Promise.all([ended?.next(), other?.next()]);
@@ -84,7 +84,7 @@ describe('a session', () => {
         while (!(await ended?.next())?.done);
       })(),
     ).rejects.toMatchObject({ code: 'NYX_API_UNREACHABLE' });
-    bed.service.append('settled', 'After.');
+    fixture.service.append('settled', 'After.');
     for (let message = ''; message !== 'After.'; ) {
       const { value } = (await other?.next()) ?? {};
       message = value?.type === 'entry' ? value.entry.message : '';
@@ -95,7 +95,7 @@ describe('a session', () => {
 
   it('expires after twelve hours, while the password stays valid', async () => {
     let epochMs = Date.now();
-    const { api, anonymous } = await signInBed({ wallClock: { epochMs: () => epochMs } });
+    const { api, anonymous } = await signInFixture({ wallClock: { epochMs: () => epochMs } });
     const { token } = await anonymous.signIn({ name: 'alice', password: PASSWORD });
     epochMs += 12 * 3_600_000;
     await expect(clientOf(api, token).status()).rejects.toMatchObject(OVER);
@@ -105,7 +105,7 @@ describe('a session', () => {
 
   it('ends when the cluster key changes', async () => {
     const key = new Uint8Array(32);
-    const { signIn } = await signInBed({ clusterKey: () => key });
+    const { signIn } = await signInFixture({ clusterKey: () => key });
     const alice = await signIn('alice');
     await alice.status();
     key.fill(1);
@@ -114,24 +114,24 @@ describe('a session', () => {
   });
 
   it('cannot be forged from the stored state and the cluster key', async () => {
-    const { api, bed } = await signInBed();
-    const thief = apiBed(bed.service);
+    const { api, fixture } = await signInFixture();
+    const thief = apiFixture(fixture.service);
     closing.push(() => thief.remove());
-    cpSync(join(bed.directory, 'lib'), join(thief.directory, 'lib'), { recursive: true });
+    cpSync(join(fixture.directory, 'lib'), join(thief.directory, 'lib'), { recursive: true });
     const { token } = await clientOf(await thief.start(), '').signIn({ name: 'alice', password: PASSWORD });
     await expect(clientOf(api, token).status()).rejects.toMatchObject(OVER);
   });
 
   it('is not valid for years if the clock was wrong at the sign-in', async () => {
     let epochMs = Date.now();
-    const { signIn } = await signInBed({ wallClock: { epochMs: () => epochMs } });
+    const { signIn } = await signInFixture({ wallClock: { epochMs: () => epochMs } });
     const alice = await signIn('alice');
     epochMs -= 24 * 3_600_000;
     await expect(alice.status()).rejects.toMatchObject(OVER);
   });
 
   it('cannot be forged for another user or extended', async () => {
-    const { api, anonymous } = await signInBed();
+    const { api, anonymous } = await signInFixture();
     const { token } = await anonymous.signIn({ name: 'bob', password: PASSWORD });
     const forged = [
       token.replace(/bob$/, 'alice'),
@@ -147,7 +147,7 @@ describe('a session', () => {
   });
 
   it('is not granted to an API token with the same name as a user', async () => {
-    const { api, local } = await signInBed();
+    const { api, local } = await signInFixture();
     const { token } = await local.createToken('alice', 'viewer');
     const client = clientOf(api, token);
     expect(await client.session()).toEqual({ name: 'hacluster', role: 'viewer', expiresAt: null });
@@ -160,7 +160,7 @@ describe('a session', () => {
 
 describe('a password', () => {
   it('that is wrong gives the same error as a wrong name, and blocks the eleventh attempt even if it is correct', async () => {
-    const { signIn, anonymous, local } = await signInBed();
+    const { signIn, anonymous, local } = await signInFixture();
     const alice = await signIn('alice');
     const refusals = new Set<string>();
     for (let attempt = 0; attempt < 10; attempt++) {
@@ -179,7 +179,7 @@ describe('a password', () => {
   });
 
   it('cannot be brute-forced with a stolen session', async () => {
-    const { signIn } = await signInBed();
+    const { signIn } = await signInFixture();
     const stolen = await signIn('bob');
     for (let attempt = 0; attempt < 10; attempt++) {
       const guess = stolen.changePassword({ old: `guess ${attempt}`, new: OTHER });
@@ -189,7 +189,7 @@ describe('a password', () => {
   });
 
   it('can be guessed only ten times, even concurrently', async () => {
-    const { anonymous } = await signInBed();
+    const { anonymous } = await signInFixture();
     const guesses = Array.from({ length: 30 }, (_, index) =>
       anonymous.signIn({ name: 'alice', password: `guess ${index}` }).catch((error: { code: string }) => error.code),
     );
@@ -198,7 +198,7 @@ describe('a password', () => {
   });
 
   it('can be guessed only ten times, even concurrently on one HTTP/2 connection', async () => {
-    const { api } = await signInBed();
+    const { api } = await signInFixture();
     const browser = connectHttp2(`https://${api.certificate().address}`, { rejectUnauthorized: false });
     const guess = async (index: number): Promise<unknown> => {
       const head = { ':method': 'POST', ':path': '/api/v1/session', 'content-type': 'application/json' };
@@ -214,7 +214,7 @@ describe('a password', () => {
   });
 
   it('cannot be checked through a disguised path that bypasses the rate limit', async () => {
-    const { api, anonymous } = await signInBed();
+    const { api, anonymous } = await signInFixture();
     const { token } = await anonymous.signIn({ name: 'bob', password: PASSWORD });
     const [host = '', port] = (api.certificate().address ?? '').split(':');
     const body = JSON.stringify({ old: 'a guess', new: OTHER });
@@ -236,7 +236,7 @@ describe('a password', () => {
   });
 
   it('can be changed with the old password, which ends all sessions except the new one', async () => {
-    const { api, signIn } = await signInBed();
+    const { api, signIn } = await signInFixture();
     const [one, other] = [await signIn('bob'), await signIn('bob')];
     await expect(one.changePassword({ old: OTHER, new: OTHER })).rejects.toMatchObject({
       code: 'NYX_API_WRONG_PASSWORD',
@@ -253,7 +253,7 @@ describe('a password', () => {
   });
 
   it('is compared after Unicode normalization, and is not sanitized', async () => {
-    const { local, signIn } = await signInBed();
+    const { local, signIn } = await signInFixture();
     await local.putUser('carol', 'pa\u00dfw\u00f6rter\u0007', 'viewer');
     expect(await (await signIn('carol', 'pa\u00dfwo\u0308rter\u0007')).session()).toMatchObject({ name: 'carol' });
     await expect(signIn('carol', 'pa\u00dfw\u00f6rter')).rejects.toMatchObject(FAILED);
@@ -263,7 +263,7 @@ describe('a password', () => {
 describe('a sign-in code', () => {
   it('works once, within five minutes, and only while its user exists', async () => {
     let epochMs = Date.now();
-    const { api, local, anonymous } = await signInBed({ wallClock: { epochMs: () => epochMs } });
+    const { api, local, anonymous } = await signInFixture({ wallClock: { epochMs: () => epochMs } });
     const { code } = await local.createSignInCode('alice');
     const { token } = await anonymous.signIn({ code });
     expect(await clientOf(api, token).session()).toMatchObject({ name: 'alice' });
@@ -284,26 +284,26 @@ describe('on two nodes', () => {
   const NAMES = ['alpha', 'beta'] as const;
 
   async function twoNodes() {
-    const bed = new ManagerBed(NAMES, document());
-    closing.push(() => bed.close());
-    await Promise.all(NAMES.map((name) => bed.boot(name)));
+    const fixture = new ManagerFixture(NAMES, document());
+    closing.push(() => fixture.close());
+    await Promise.all(NAMES.map((name) => fixture.boot(name)));
     const apis = new Map<string, StartedApi>();
     const isReady = (): boolean =>
       NAMES.every((name) => {
-        const { settled, nodes } = bed.manager(name).status();
+        const { settled, nodes } = fixture.manager(name).status();
         return settled && nodes.every(({ state }) => state === 'online');
       });
     const start = async (name: string): Promise<void> => {
-      const service = bed.manager(name);
+      const service = fixture.manager(name);
       const api = await startApi({
         service,
         doctor: { examine: () => Promise.reject(new Error('not used in this test')) },
         equipment: scriptedEquipment(),
         certificateSource: async () => ({ ...CERTIFICATE_SOURCE, names: [name] }),
-        log: bed.node(name).log,
+        log: fixture.node(name).log,
         ...systemPorts,
-        socketPath: join(bed.directory, `${name}.sock`),
-        directory: join(bed.directory, `api-${name}`),
+        socketPath: join(fixture.directory, `${name}.sock`),
+        directory: join(fixture.directory, `api-${name}`),
         tls: () => ({ hosts: ['127.0.0.1'], port: 0 }),
         listener: TEST_LISTENER,
         volumes: async () => [],
@@ -312,29 +312,29 @@ describe('on two nodes', () => {
       closing.push(() => api.close());
       await api.listenerStarted;
       apis.set(name, api);
-      bed
+      fixture
         .node(name)
         .client?.join('nyx.sessions')
         .then(api.shareSessions)
         .catch(() => {});
     };
-    const ready = (): Promise<void> => reached(isReady, () => bed.describe());
+    const ready = (): Promise<void> => reached(isReady, () => fixture.describe());
     await ready();
     for (const name of NAMES) await start(name);
     const at = (name: string, token = ''): ApiClient => clientOf(apis.get(name) as StartedApi, token);
-    const local = createApiClient({ socketPath: join(bed.directory, 'alpha.sock'), user: 'root' });
+    const local = createApiClient({ socketPath: join(fixture.directory, 'alpha.sock'), user: 'root' });
     const restart = async (name: string): Promise<void> => {
       await apis.get(name)?.close();
-      await bed.killManager(name);
-      await bed.startManager(name);
+      await fixture.killManager(name);
+      await fixture.startManager(name);
       await ready();
       await start(name);
     };
-    return { bed, at, local, restart };
+    return { fixture, at, local, restart };
   }
 
   it('a session from one node is valid on the other, survives restarts, and can be ended on either', async () => {
-    const { bed, at, local, restart } = await twoNodes();
+    const { fixture, at, local, restart } = await twoNodes();
     await local.putUser('alice', PASSWORD, 'administrator');
     const { token } = await at('alpha').signIn({ name: 'alice', password: PASSWORD });
     expect(await at('beta', token).session()).toMatchObject({ name: 'alice', role: 'administrator' });
@@ -360,7 +360,7 @@ describe('on two nodes', () => {
     await expect(at('alpha', token).status()).rejects.toMatchObject(OVER);
 
     const again = await at('beta').signIn({ name: 'alice', password: PASSWORD });
-    const { passwordDigest, sessionSecret } = bed.manager('alpha').users.known()[0] ?? {};
+    const { passwordDigest, sessionSecret } = fixture.manager('alpha').users.known()[0] ?? {};
     expect([passwordDigest, sessionSecret]).toEqual([expect.stringContaining('$argon2id$'), expect.any(String)]);
     const client = at('beta', again.token);
     const answers = [
@@ -373,7 +373,7 @@ describe('on two nodes', () => {
       client.configurationAt(1),
       client.tokens(),
     ];
-    const logs = NAMES.map((name) => bed.node(name).log.lines);
+    const logs = NAMES.map((name) => fixture.node(name).log.lines);
     const said = JSON.stringify([await Promise.all(answers), logs]);
     expect(said).toContain('signOut');
     expect(said).not.toContain('alice was signed out');

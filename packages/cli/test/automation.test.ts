@@ -8,10 +8,10 @@ import { STABLE_COMMANDS, STABLE_FIELDS } from '@nyx/foundation/stable-interface
 import { afterAll, beforeAll, describe, expect, it, onTestFailed, vi } from 'vitest';
 import { createCertificate } from '../../api/test/openssl.ts';
 import { document } from '../../crm/test/core/two-nodes.ts';
-import { ManagerBed, reached } from '../../crm/test/io/managers-on-rings.ts';
+import { ManagerFixture, reached } from '../../crm/test/io/managers-on-rings.ts';
 import { findCommand } from '../src/arguments/command-line.ts';
 import { ENTRIES } from '../src/command-table.ts';
-import { nyxctlBed, runHere } from './nyxctl-bed.ts';
+import { nyxctlFixture, runHere } from './nyxctl-fixture.ts';
 
 /** Command lines in the order in which they run. `@` is the test's directory. Each declaration makes a change. */
 const LINES =
@@ -66,16 +66,16 @@ const USES_HOST = ['setup', 'join', 'restore', 'replicate', 'import', 'report'];
 const WORKS_OFFLINE = ['key generate', 'config check', 'config schema', 'completion', 'doctor'];
 const STREAMS = ['events', 'outages'];
 
-const bed = nyxctlBed();
-const initial = document().replace('/etc/nyx', bed.directory);
-const cluster = new ManagerBed(['alpha', 'beta'], initial);
+const fixture = nyxctlFixture();
+const initial = document().replace('/etc/nyx', fixture.directory);
+const cluster = new ManagerFixture(['alpha', 'beta'], initial);
 const manager = () => cluster.manager('beta');
 const until = (isReached: () => boolean) => reached(isReached, () => cluster.describe(), 60_000);
 
 const entryOf = (line: string) => findCommand(line.split(' '))?.entry;
-const wordsOf = (line: string) => line.replaceAll(' @', ` ${bed.directory}/`).split(' ');
+const wordsOf = (line: string) => line.replaceAll(' @', ` ${fixture.directory}/`).split(' ');
 const run = (line: string, input = line.startsWith('user add') ? 'the first password' : 'long enough') =>
-  bed.pipe(input, ...wordsOf(line), '--ring-socket', cluster.node('beta').ring?.socketPath ?? '');
+  fixture.pipe(input, ...wordsOf(line), '--ring-socket', cluster.node('beta').ring?.socketPath ?? '');
 
 /** Also checks the JSON conventions that a value can show. The open maps of an event are free of them. */
 function parsed(text: string) {
@@ -113,17 +113,17 @@ const traces = () => ({
 
 beforeAll(async () => {
   vi.stubEnv('VISUAL', 'true');
-  const { keyPem, certificatePem } = createCertificate(bed.directory, {});
-  writeFileSync(join(bed.directory, 'site.pem'), certificatePem + keyPem);
-  writeFileSync(join(bed.directory, 'new.yaml'), `${initial}defaults: { stickiness: 5 }\n`);
+  const { keyPem, certificatePem } = createCertificate(fixture.directory, {});
+  writeFileSync(join(fixture.directory, 'site.pem'), certificatePem + keyPem);
+  writeFileSync(join(fixture.directory, 'new.yaml'), `${initial}defaults: { stickiness: 5 }\n`);
   await Promise.all([cluster.boot('alpha'), cluster.boot('beta')]);
   await until(() => manager().status().settled && cluster.placesOf('web').length === 1);
-  await bed.startApi({ service: manager(), tls: () => ({ hosts: ['127.0.0.1'], port: 0 }) });
+  await fixture.startApi({ service: manager(), tls: () => ({ hosts: ['127.0.0.1'], port: 0 }) });
 }, 120_000);
 
 afterAll(async () => {
   vi.unstubAllEnvs();
-  await bed.remove();
+  await fixture.remove();
   await cluster.close();
 });
 
@@ -164,7 +164,7 @@ describe('every command', { timeout: 60_000 }, () => {
 
   const online = [...LINES, ...NEEDS_MORE].filter((line) => !WORKS_OFFLINE.includes(entryOf(line)?.words ?? ''));
   it.each(online)('reports an unreachable daemon as JSON: %s', async (line) => {
-    const { code, stdout } = await bed.pipe('long enough', ...wordsOf(`${line} --json --socket @none`));
+    const { code, stdout } = await fixture.pipe('long enough', ...wordsOf(`${line} --json --socket @none`));
     expect([code, JSON.parse(stdout).error.code]).toEqual([3, expect.stringMatching(/^NYX_(API|RING)_UNREACHABLE$/)]);
   });
 });
@@ -185,7 +185,7 @@ describe('a declaration', { timeout: 60_000 }, () => {
   });
 
   it('is predicted by config plan, and leaves an unchanged file alone', async () => {
-    const [path, { stdout: shown }] = [join(bed.directory, 'same.yaml'), await run('config show')];
+    const [path, { stdout: shown }] = [join(fixture.directory, 'same.yaml'), await run('config show')];
     expect(shown).toContain('  other:\n    group:\n      cache: {');
     writeFileSync(path, shown);
     await jsonOf('stop db');
@@ -283,8 +283,8 @@ describe('a declaration', { timeout: 60_000 }, () => {
   });
 
   it('never overwrites another file with a backup', async () => {
-    const foreign = readFileSync(join(bed.directory, 'backup'), 'utf8').replace('cluster: nyx', 'cluster: other');
-    writeFileSync(join(bed.directory, 'foreign'), foreign);
+    const foreign = readFileSync(join(fixture.directory, 'backup'), 'utf8').replace('cluster: nyx', 'cluster: other');
+    writeFileSync(join(fixture.directory, 'foreign'), foreign);
     for (const file of ['@new.yaml', '@foreign'])
       expect((await jsonOf(`backup ${file}`, 4)).error.code).toBe('NYX_CLI_FILE_EXISTS');
   });

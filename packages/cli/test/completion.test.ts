@@ -3,20 +3,20 @@ import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { nyxctlBed, runHere } from './nyxctl-bed.ts';
+import { nyxctlFixture, runHere } from './nyxctl-fixture.ts';
 
-const bed = nyxctlBed();
+const fixture = nyxctlFixture();
 const DOCUMENT = `fencing: { power: { agent: fence_apc } }
 alerts: { chat: { to: mail } }
 `;
-bed.service.documents = [
+fixture.service.documents = [
   { version: 4, at: '2026-01-01T12:00:00.000Z', by: 'alice', reason: '', origin: 'nyx.yaml', document: DOCUMENT },
 ];
-beforeAll(() => bed.startApi());
-afterAll(() => bed.remove());
+beforeAll(() => fixture.startApi());
+afterAll(() => fixture.remove());
 
 const offered = async (...words: string[]): Promise<readonly string[]> =>
-  (await bed.ask('completion', '--', ...words)).stdout.split('\n').filter((line) => line !== '');
+  (await fixture.ask('completion', '--', ...words)).stdout.split('\n').filter((line) => line !== '');
 
 describe('completion', () => {
   it.each<[string[], string[]]>([
@@ -101,7 +101,7 @@ describe('completion', () => {
     ['nyxctl recover --confirm=nyx-p', 'nyx-p', 'nyx-primary'],
   ])('completes "%s" in bash, which passes "%s" as the last word', async (line, last, expected) => {
     const program = fileURLToPath(new URL('../src/nyxctl.ts', import.meta.url));
-    const script = `nyxctl() { "${process.execPath}" "${program}" ${bed.sockets.join(' ')} "$@"; }
+    const script = `nyxctl() { "${process.execPath}" "${program}" ${fixture.sockets.join(' ')} "$@"; }
 source <(nyxctl completion)
 COMP_LINE='${line}'; COMP_POINT=${line.length}; _nyxctl nyxctl '${last}'; echo "\${COMPREPLY[*]}"`;
     expect((await promisify(execFile)('bash', ['-c', script])).stdout).toBe(`${expected}\n`);

@@ -1,13 +1,13 @@
 import type { Examination } from '@nyx/contract';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { type NyxctlBed, nyxctlBed, runHere } from './nyxctl-bed.ts';
+import { type NyxctlFixture, nyxctlFixture, runHere } from './nyxctl-fixture.ts';
 
-let bed: NyxctlBed;
+let fixture: NyxctlFixture;
 beforeAll(async () => {
-  bed = nyxctlBed();
-  await bed.startApi();
+  fixture = nyxctlFixture();
+  await fixture.startApi();
 });
-afterAll(() => bed.remove());
+afterAll(() => fixture.remove());
 
 const [alpha, beta] = ['nyx-primary', 'nyx-secondary'];
 const well: Examination = {
@@ -35,8 +35,8 @@ const fault = {
 } as const;
 
 it('prints findings with unwrapped commands, followed by the passed checks', async () => {
-  bed.service.examination = { ...well, findings: [{ ...fault, nodes: [beta], commands: [...fault.commands] }] };
-  const { stdout } = await bed.ask('doctor');
+  fixture.service.examination = { ...well, findings: [{ ...fault, nodes: [beta], commands: [...fault.commands] }] };
+  const { stdout } = await fixture.ask('doctor');
   await expect(stdout).toMatchFileSnapshot('golden/doctor.txt');
 });
 
@@ -46,10 +46,10 @@ it.each([
   ['a fault', [fault, hint], 1],
 ] as const)('sets the exit code when it finds %s', async (_, findings, code) => {
   const found = findings.map((finding) => ({ ...finding, nodes: [...finding.nodes], commands: [...finding.commands] }));
-  bed.service.examination = { ...well, findings: found };
-  const { code: given, stdout } = await bed.ask('doctor', '--json');
+  fixture.service.examination = { ...well, findings: found };
+  const { code: given, stdout } = await fixture.ask('doctor', '--json');
   expect(given).toBe(code);
-  expect(JSON.parse(stdout)).toEqual(bed.service.examination);
+  expect(JSON.parse(stdout)).toEqual(fixture.service.examination);
 });
 
 it('checks only this host if the manager is unreachable, and says so', async () => {

@@ -4,7 +4,7 @@ import { statuses } from '@nyx/api/testing';
 import { checkDocument, readConfiguration } from '@nyx/config';
 import { NyxError } from '@nyx/foundation';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { type NyxctlBed, nyxctlBed } from './nyxctl-bed.ts';
+import { type NyxctlFixture, nyxctlFixture } from './nyxctl-fixture.ts';
 
 const DOCUMENT = `cluster: nyx   # ours
 nodes:
@@ -30,14 +30,14 @@ constraints:
   - { locate: mail, avoid: gamma }
 `;
 
-let bed: NyxctlBed;
+let fixture: NyxctlFixture;
 beforeEach(async () => {
-  bed = nyxctlBed();
+  fixture = nyxctlFixture();
   const at = '2026-01-01T12:00:00.000Z';
-  bed.service.documents = [{ version: 4, at, by: 'alice', reason: '', origin: 'nyx.yaml', document: DOCUMENT }];
-  await bed.startApi();
+  fixture.service.documents = [{ version: 4, at, by: 'alice', reason: '', origin: 'nyx.yaml', document: DOCUMENT }];
+  await fixture.startApi();
 });
-afterEach(() => bed.remove());
+afterEach(() => fixture.remove());
 
 describe('editing the configuration', () => {
   it.each(['shop', 'web'])('sets, changes and removes the client probe of a group through %s', async (id) => {
@@ -46,11 +46,11 @@ describe('editing the configuration', () => {
       [['set', id, 'clients=tcp://[fd00::9]:80'], [{ service: 'shop', address: 'tcp://[fd00::9]:80' }]],
       [['unset', id, 'clients'], []],
     ] as const) {
-      expect(await bed.ask('resource', ...words, '--yes')).toMatchObject({ code: 0 });
-      const command = bed.service.commands.at(-1);
+      expect(await fixture.ask('resource', ...words, '--yes')).toMatchObject({ code: 0 });
+      const command = fixture.service.commands.at(-1);
       const document = command?.type === 'configure' ? command.document : '';
       expect(readConfiguration(document, 'nyx.yaml')).toMatchObject({ configuration: { clients } });
-      bed.service.documents = bed.service.documents.map((version) => ({ ...version, document }));
+      fixture.service.documents = fixture.service.documents.map((version) => ({ ...version, document }));
     }
   });
 
@@ -168,9 +168,9 @@ describe('editing the configuration', () => {
     ['constraint add order shop then mail kind optional', ['+  - { order: [shop, mail], kind: optional }']],
     ['constraint remove 3', ['-  - { locate: mail, avoid: gamma }']],
   ])('%s', async (words, difference) => {
-    const { code, stderr } = await bed.ask(...words.split(' '));
+    const { code, stderr } = await fixture.ask(...words.split(' '));
     expect([code, stderr]).toEqual([0, '']);
-    const [command] = bed.service.commands;
+    const [command] = fixture.service.commands;
     expect(command).toMatchObject({ type: 'configure', base: 4, origin: expect.stringMatching(/^nyxctl /) });
     const [before, after] = [DOCUMENT, command?.type === 'configure' ? command.document : ''].map((text) =>
       text.split('\n'),
@@ -192,7 +192,7 @@ describe('editing the configuration', () => {
     ],
     ['fence-device add dead fence_apc targets=[alpha] --no-wait', null, /^$/],
   ])('tests the changed device if the command waits: %s', async (words, attempts, note) => {
-    const { code, stdout, stderr } = await bed.ask(...words.split(' '));
+    const { code, stdout, stderr } = await fixture.ask(...words.split(' '));
     expect([code, stdout.match(/^(works|FAILS) .*/gm), stderr]).toEqual([
       attempts?.some((line) => line.startsWith('FAILS')) ? 1 : 0,
       attempts,
@@ -201,17 +201,17 @@ describe('editing the configuration', () => {
   });
 
   it('suggests the next step only after the changed device has passed its test', async () => {
-    const passed = await bed.ask('fence-device', 'set', 'rack', 'timeout=90s');
+    const passed = await fixture.ask('fence-device', 'set', 'rack', 'timeout=90s');
     expect(passed.stdout.match(/^(works|Next)\b/gm)).toEqual(['works', 'Next']);
-    const failed = await bed.ask('fence-device', 'add', 'dead', 'fence_apc', 'targets=[alpha]');
+    const failed = await fixture.ask('fence-device', 'add', 'dead', 'fence_apc', 'targets=[alpha]');
     expect(failed.stdout).not.toContain('Next:');
   });
 
   it('makes a setting or parameter conditional with --when', async () => {
     const condition = 'weekdays 6 and hours 22-23';
-    await bed.ask('resource', 'set', 'web', 'stickiness=0', 'port=8080', '--when', condition);
-    await bed.ask('defaults', 'set', 'stickiness=0', '--when', condition);
-    const [set = '', defaults = ''] = bed.service.commands.map((each) =>
+    await fixture.ask('resource', 'set', 'web', 'stickiness=0', 'port=8080', '--when', condition);
+    await fixture.ask('defaults', 'set', 'stickiness=0', '--when', condition);
+    const [set = '', defaults = ''] = fixture.service.commands.map((each) =>
       each.type === 'configure' ? each.document : '',
     );
     expect(set).toContain(
@@ -238,27 +238,27 @@ describe('editing the configuration', () => {
     ['alert add chat mattermost webhook=https://chat/hooks/key', 'alert add chat mattermost webhook=...'],
     ['constraint remove 3', 'constraint remove locate mail avoid gamma'],
   ])('records %s in the history as %s', async (words, recorded) => {
-    expect(await bed.ask(...words.split(' '))).toMatchObject({ code: 0 });
-    expect(bed.service.commands).toMatchObject([{ origin: `nyxctl ${recorded}` }]);
+    expect(await fixture.ask(...words.split(' '))).toMatchObject({ code: 0 });
+    expect(fixture.service.commands).toMatchObject([{ origin: `nyxctl ${recorded}` }]);
   });
 
   it('removes quorum.two-node when a third node is added', async () => {
     const pair = DOCUMENT.replace(/^ {2}gamma.*\n/m, '').replace('fencing:', 'quorum: { two-node: true }\nfencing:');
-    bed.service.documents = bed.service.documents.map((edition) => ({ ...edition, document: pair }));
-    await bed.ask('node', 'add', 'delta', 'id=4', 'links=[10.0.0.4]');
-    const [command] = bed.service.commands;
+    fixture.service.documents = fixture.service.documents.map((edition) => ({ ...edition, document: pair }));
+    await fixture.ask('node', 'add', 'delta', 'id=4', 'links=[10.0.0.4]');
+    const [command] = fixture.service.commands;
     expect(command?.type === 'configure' && command.document).toContain('quorum: {}');
   });
 
   it('submits an invalid value to the same validation as a file', async () => {
     expect(readConfiguration(DOCUMENT, 'nyx.yaml')).toMatchObject({ ok: true });
-    await bed.ask('resource', 'set', 'mail', 'stickiness=high');
-    const [command] = bed.service.commands;
+    await fixture.ask('resource', 'set', 'mail', 'stickiness=high');
+    const [command] = fixture.service.commands;
     expect(readConfiguration(command?.type === 'configure' ? command.document : '', 'nyx.yaml').ok).toBe(false);
   });
 
   it('lists constraints in the syntax of constraint add', async () => {
-    const { stdout } = await bed.ask('constraint', 'list');
+    const { stdout } = await fixture.ask('constraint', 'list');
     expect(stdout.split('\n')).toEqual([
       '  1  colocate shop with promoted data',
       '  2  order promote data then shop',
@@ -274,14 +274,16 @@ describe('editing the configuration', () => {
     'locate mail prefer from 2030-01-31',
     'separate mail from shop by rack',
   ])('lists the constraint "%s" as it was added', async (words) => {
-    expect(await bed.ask('constraint', 'add', words.split(' ', 1).join(), words.replace(/^\S+ /, ''))).toMatchObject({
+    expect(
+      await fixture.ask('constraint', 'add', words.split(' ', 1).join(), words.replace(/^\S+ /, '')),
+    ).toMatchObject({
       code: 0,
     });
-    const command = bed.service.commands.pop();
+    const command = fixture.service.commands.pop();
     const document = command?.type === 'configure' ? command.document : '';
     expect(readConfiguration(document, 'nyx.yaml')).toMatchObject({ ok: true });
-    bed.service.documents = bed.service.documents.map((edition) => ({ ...edition, document }));
-    expect((await bed.ask('constraint', 'list')).stdout).toContain(`  4  ${words}\n`);
+    fixture.service.documents = fixture.service.documents.map((edition) => ({ ...edition, document }));
+    expect((await fixture.ask('constraint', 'list')).stdout).toContain(`  4  ${words}\n`);
   });
 
   it.each([
@@ -297,18 +299,18 @@ describe('editing the configuration', () => {
     [['constraint', 'add', 'web', 'prefer', 'alpha'], 'Start with one of: locate'],
     [['node', 'add', 'alpha', 'id=9'], 'add --replace'],
   ])('rejects %j without sending a change', async (argv, said) => {
-    const { code, stderr } = await bed.ask(...argv);
+    const { code, stderr } = await fixture.ask(...argv);
     expect(code).not.toBe(0);
     expect(stderr).toContain(said);
-    expect(bed.service.commands).toEqual([]);
+    expect(fixture.service.commands).toEqual([]);
   });
 
   it('leaves a valid configuration after removing a node from the packaged example', async () => {
     const document = readFileSync(new URL('../../../deploy/nyx.yaml', import.meta.url), 'utf8');
-    bed.service.documents = bed.service.documents.map((edition) => ({ ...edition, document }));
-    bed.service.show({ nodes: [] });
-    await bed.ask('node', 'remove', 'nyx-secondary');
-    const [command] = bed.service.commands;
+    fixture.service.documents = fixture.service.documents.map((edition) => ({ ...edition, document }));
+    fixture.service.show({ nodes: [] });
+    await fixture.ask('node', 'remove', 'nyx-secondary');
+    const [command] = fixture.service.commands;
     expect(readConfiguration(command?.type === 'configure' ? command.document : '', 'nyx.yaml').ok).toBe(true);
   });
 });
@@ -316,7 +318,7 @@ describe('editing the configuration', () => {
 describe('removing an unreachable node', () => {
   const words = ['node', 'remove', 'gamma', '--confirm=gamma'];
   beforeEach(() => {
-    bed.service.show({
+    fixture.service.show({
       nodes: [
         {
           name: 'gamma',
@@ -342,31 +344,34 @@ describe('removing an unreachable node', () => {
       ['recover', 'configure'],
     ],
   ])('performs only the confirmed steps and reports them accurately: %j', async (answers, commands) => {
-    const { stderr } = await bed.answer(answers, ...words);
-    expect(bed.service.commands.map(({ type }) => type)).toEqual(commands);
+    const { stderr } = await fixture.answer(answers, ...words);
+    expect(fixture.service.commands.map(({ type }) => type)).toEqual(commands);
     expect(stderr.includes('Nothing was changed')).toBe(commands.length === 0);
   });
 
   it('warns that the host may start the services again', async () => {
-    expect((await bed.ask(...words)).stdout).toContain(
+    expect((await fixture.ask(...words)).stdout).toContain(
       'gamma does not know that it was removed and may start the services again',
     );
   });
 
   it('is refused if it would remove the last fence device', async () => {
     const document = DOCUMENT.replace(/ {2}power: .*\n/, '');
-    bed.service.documents = bed.service.documents.map((edition) => ({ ...edition, document }));
-    expect(await bed.ask(...words)).toMatchObject({ code: 4, stderr: expect.stringContaining('last fence device') });
-    expect(bed.service.commands).toEqual([]);
+    fixture.service.documents = fixture.service.documents.map((edition) => ({ ...edition, document }));
+    expect(await fixture.ask(...words)).toMatchObject({
+      code: 4,
+      stderr: expect.stringContaining('last fence device'),
+    });
+    expect(fixture.service.commands).toEqual([]);
   });
 });
 
 describe('on a terminal', () => {
   const ADD = 'resource add page ocf:heartbeat:nginx --group shop';
   async function isAsked(command: string): Promise<boolean> {
-    const { stdout } = await bed.answer([false], ...command.split(' '));
+    const { stdout } = await fixture.answer([false], ...command.split(' '));
     const asked = stdout.includes('Apply this configuration?');
-    expect(bed.service.commands).toMatchObject(asked ? [] : [{ type: 'configure', base: 4 }]);
+    expect(fixture.service.commands).toMatchObject(asked ? [] : [{ type: 'configure', base: 4 }]);
     expect(/^line \d+:/m.test(stdout)).toBe(asked);
     return asked;
   }
@@ -392,24 +397,24 @@ describe('on a terminal', () => {
     ['interrupts a resource', { changes: [{ sentence: 'restart web', interrupts: true, actions: null }] }],
     ['blocks a running resource', { blocked: [{ resource: 'res_ip', sentence: 'it cannot stop' }] }],
   ])('an addition asks if its plan %s', async (_, consequences) => {
-    bed.service.consequences = { ...bed.service.consequences, ...consequences };
+    fixture.service.consequences = { ...fixture.service.consequences, ...consequences };
     expect(await isAsked(ADD)).toBe(true);
   });
 
   it('an addition asks while a node is lost', async () => {
-    bed.service.show(statuses.lostUnfencedStatus());
+    fixture.service.show(statuses.lostUnfencedStatus());
     expect(await isAsked(ADD)).toBe(true);
   });
 
   it('an addition asks if it has no preview', async () => {
-    bed.service.planConfiguration = () => Promise.reject(new NyxError('NYX_CLUSTER_QUERY_TOO_COSTLY', 'busy'));
+    fixture.service.planConfiguration = () => Promise.reject(new NyxError('NYX_CLUSTER_QUERY_TOO_COSTLY', 'busy'));
     expect(await isAsked(ADD)).toBe(true);
   });
 
   it('a warning names no position in a file', async () => {
     const partlyFenced = DOCUMENT.replace('alpha, beta, gamma', 'alpha');
-    bed.service.check = checkDocument(partlyFenced, 'nyxctl fence-device add pdu ip=...', {});
-    const { stderr } = await bed.answer([], ...ADD.split(' '));
+    fixture.service.check = checkDocument(partlyFenced, 'nyxctl fence-device add pdu ip=...', {});
+    const { stderr } = await fixture.answer([], ...ADD.split(' '));
     expect(stderr).toMatch(/^warning NYX_CONFIG_NODE_WITHOUT_FENCE_DEVICE\n.*`beta`.*\n {2}remedy:/m);
   });
 });

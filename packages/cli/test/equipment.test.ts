@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { type NyxctlBed, nyxctlBed } from './nyxctl-bed.ts';
+import { type NyxctlFixture, nyxctlFixture } from './nyxctl-fixture.ts';
 
-let bed: NyxctlBed;
+let fixture: NyxctlFixture;
 beforeAll(async () => {
-  bed = nyxctlBed();
-  await bed.startApi();
+  fixture = nyxctlFixture();
+  await fixture.startApi();
 });
-afterAll(() => bed.remove());
+afterAll(() => fixture.remove());
 
 it.each([
   ['agents', 0, /^ocf:heartbeat:IPaddr2\nfence_ipmilan\n$/],
@@ -15,5 +15,5 @@ it.each([
   ['fence-device test power', 0, /works {2}power answers/],
   ['alert test chat', 1, /FAILS {2}chat is silent/],
 ])('nyxctl %s exits with %i and prints its result', async (words, code, said) => {
-  expect(await bed.ask(...words.split(' '))).toMatchObject({ code, stdout: expect.stringMatching(said) });
+  expect(await fixture.ask(...words.split(' '))).toMatchObject({ code, stdout: expect.stringMatching(said) });
 });

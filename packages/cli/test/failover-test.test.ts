@@ -3,42 +3,42 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { statuses } from '@nyx/api/testing';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { type NyxctlBed, nyxctlBed } from './nyxctl-bed.ts';
+import { type NyxctlFixture, nyxctlFixture } from './nyxctl-fixture.ts';
 
-let bed: NyxctlBed;
+let fixture: NyxctlFixture;
 let page: Server;
 let url: string;
 
 beforeEach(async () => {
-  bed = nyxctlBed();
-  await bed.startApi();
+  fixture = nyxctlFixture();
+  await fixture.startApi();
   page = createServer((_request, answer) => void answer.end('served'));
   await new Promise<void>((resolve) => page.listen(0, '127.0.0.1', resolve));
   url = `http://127.0.0.1:${(page.address() as AddressInfo).port}/`;
-  bed.service.show({ seenBy: 'nyx-secondary' });
+  fixture.service.show({ seenBy: 'nyx-secondary' });
 });
 afterEach(async () => {
   page.close();
-  await bed.remove();
+  await fixture.remove();
 });
 
-const logTakeover = () => bed.service.append('failover', 'moved', { data: { from: 'nyx-primary' } });
+const logTakeover = () => fixture.service.append('failover', 'moved', { data: { from: 'nyx-primary' } });
 
 /** Makes the web server stop when the node is powered off, and return when the cluster has settled. */
 function stopServerOnFencing(takesOver = true): void {
   const { port } = page.address() as AddressInfo;
-  const { outcome } = bed.service;
-  bed.service.settle = async () => {
+  const { outcome } = fixture.service;
+  fixture.service.settle = async () => {
     if (!page.listening) await new Promise<void>((resolve) => page.listen(port, '127.0.0.1', resolve));
     return outcome;
   };
-  bed.service.onCommand = ({ type }) => {
+  fixture.service.onCommand = ({ type }) => {
     if (type !== 'test-failover') return;
     page.close();
     page.closeAllConnections();
-    bed.service.append('fencing-succeeded', 'fenced', { node: 'nyx-primary', data: { durationMs: 1900 } });
+    fixture.service.append('fencing-succeeded', 'fenced', { node: 'nyx-primary', data: { durationMs: 1900 } });
     const data = { operation: 'start', durationMs: 2400 };
-    bed.service.append('operation-finished', 'started', { resource: 'res_nginx', data });
+    fixture.service.append('operation-finished', 'started', { resource: 'res_nginx', data });
     if (takesOver) logTakeover();
   };
 }
@@ -46,61 +46,61 @@ function stopServerOnFencing(takesOver = true): void {
 describe('failover test', () => {
   it('measures the downtime, names the slowest step, and records the result in the cluster', async () => {
     stopServerOnFencing();
-    const { code, stdout } = await bed.ask('failover', 'test', '--yes', '--ask', url);
+    const { code, stdout } = await fixture.ask('failover', 'test', '--yes', '--ask', url);
     expect(stdout).toMatch(/^The service was unavailable to clients for /);
     expect(stdout).toContain('Slowest step: start of res_nginx, 2.4 s.');
     expect(stdout).toContain('nyx-primary is back online and ready to take over.');
     expect(code).toBe(0);
-    const [asked, reported, ...others] = bed.service.commands;
+    const [asked, reported, ...others] = fixture.service.commands;
     expect([asked, others]).toEqual([{ type: 'test-failover', node: 'nyx-primary' }, []]);
     expect(reported).toMatchObject({ type: 'report-failover-test', node: 'nyx-primary', rejoined: true });
     expect(reported?.type === 'report-failover-test' && (reported.downtimeMs ?? 0) > 0).toBe(true);
   });
 
   const uncertainFrom = (node: string) =>
-    bed.service.show({ takeoverGaps: [{ node, resources: ['database'], why: 'no score', uncertain: true }] });
+    fixture.service.show({ takeoverGaps: [{ node, resources: ['database'], why: 'no score', uncertain: true }] });
 
   it('tests an uncertain failover, and does not wait for it to become certain', async () => {
     uncertainFrom('nyx-primary');
-    bed.service.onCommand = () => {
+    fixture.service.onCommand = () => {
       logTakeover();
       uncertainFrom('nyx-secondary');
     };
-    expect(await bed.ask('failover', 'test', '--yes', '--ask', url)).toMatchObject({ code: 0 });
+    expect(await fixture.ask('failover', 'test', '--yes', '--ask', url)).toMatchObject({ code: 0 });
   });
 
   it('passes an uncertain failover whose resources start only after the cluster has first settled', async () => {
     uncertainFrom('nyx-primary');
-    bed.service.onCommand = () => logTakeover();
+    fixture.service.onCommand = () => logTakeover();
     const blocked = [{ resource: 'res_nginx', why: 'no score', wasBefore: false }];
-    bed.service.settle = async () => ({ ...bed.service.outcome, blocked });
-    expect(await bed.ask('failover', 'test', '--yes', '--ask', url)).toMatchObject({ code: 0 });
+    fixture.service.settle = async () => ({ ...fixture.service.outcome, blocked });
+    expect(await fixture.ask('failover', 'test', '--yes', '--ask', url)).toMatchObject({ code: 0 });
   });
 
   it('waits for a replica that had a promotion score before the test', async () => {
-    bed.service.onCommand = () => uncertainFrom('nyx-secondary');
-    const { code } = await bed.ask('failover', 'test', '--yes', '--ask', url, '--timeout', '1s');
-    expect(bed.service.commands[0]?.type).toBe('test-failover');
+    fixture.service.onCommand = () => uncertainFrom('nyx-secondary');
+    const { code } = await fixture.ask('failover', 'test', '--yes', '--ask', url, '--timeout', '1s');
+    expect(fixture.service.commands[0]?.type).toBe('test-failover');
     expect(code).not.toBe(0);
   });
 
   it('refuses a cluster without fencing before it asks for a confirmation', async () => {
-    bed.service.show({ fencing: { ...bed.service.status().fencing, enabled: false } });
-    const { code, stderr } = await bed.ask('failover', 'test');
+    fixture.service.show({ fencing: { ...fixture.service.status().fencing, enabled: false } });
+    const { code, stderr } = await fixture.ask('failover', 'test');
     expect([code, stderr]).toEqual([4, expect.stringContaining('has no fencing')]);
   });
 
   it('does not record a test as passed if no other node took over', async () => {
     stopServerOnFencing(false);
-    const { stdout } = await bed.ask('failover', 'test', '--yes', '--ask', url);
+    const { stdout } = await fixture.ask('failover', 'test', '--yes', '--ask', url);
     expect(stdout).toContain('No takeover was tested');
-    expect(bed.service.commands.map(({ type }) => type)).toEqual(['test-failover']);
+    expect(fixture.service.commands.map(({ type }) => type)).toEqual(['test-failover']);
   });
 
   it('fails if the service does not respond afterwards, even if the cluster has settled', async () => {
     stopServerOnFencing();
-    bed.service.settle = async () => bed.service.outcome;
-    const { code, stdout, stderr } = await bed.ask('failover', 'test', '--yes', '--ask', url, '--timeout', '1s');
+    fixture.service.settle = async () => fixture.service.outcome;
+    const { code, stdout, stderr } = await fixture.ask('failover', 'test', '--yes', '--ask', url, '--timeout', '1s');
     expect([code, stdout, stderr]).toEqual([1, '', expect.stringContaining('has not responded since')]);
   });
 
@@ -109,34 +109,34 @@ describe('failover test', () => {
       { resource: 'mail', why: 'it is not installed', wasBefore: true },
       { resource: 'res_nginx', why: 'its start has failed', wasBefore: false },
     ];
-    bed.service.settle = async () => ({ ...bed.service.outcome, blocked });
-    const { code, stdout, stderr } = await bed.ask('failover', 'test', '--yes', '--ask', url);
+    fixture.service.settle = async () => ({ ...fixture.service.outcome, blocked });
+    const { code, stdout, stderr } = await fixture.ask('failover', 'test', '--yes', '--ask', url);
     expect([code, stdout, stderr]).toEqual([1, '', expect.stringContaining('res_nginx did not fail over')]);
-    expect(bed.service.commands.at(-1)).toMatchObject({ failure: expect.stringContaining('did not fail over') });
+    expect(fixture.service.commands.at(-1)).toMatchObject({ failure: expect.stringContaining('did not fail over') });
   });
 
   it('does not move back a service that has already moved with another one', async () => {
     const resources = statuses.healthyStatus().resources.map((each) => ({ ...each, group: null }));
     const moved = [{ resource: 'res_ip', from: 'nyx-secondary', to: 'nyx-primary', promotion: false, removed: false }];
-    bed.service.show({ resources });
-    bed.service.settle = async () => ({ ...bed.service.outcome, moved });
-    bed.service.onCommand = ({ type }) => {
+    fixture.service.show({ resources });
+    fixture.service.settle = async () => ({ ...fixture.service.outcome, moved });
+    fixture.service.onCommand = ({ type }) => {
       logTakeover();
       const activeOn = [type === 'move' ? 'nyx-primary' : 'nyx-secondary'];
-      bed.service.show({ resources: resources.map((each) => ({ ...each, activeOn })) });
+      fixture.service.show({ resources: resources.map((each) => ({ ...each, activeOn })) });
     };
-    expect(await bed.ask('failover', 'test', '--yes', '--both', '--ask', url)).toMatchObject({
+    expect(await fixture.ask('failover', 'test', '--yes', '--both', '--ask', url)).toMatchObject({
       code: 0,
       stdout: expect.stringContaining('Failover in the other direction, to nyx-primary, was not part of this test'),
     });
-    expect(bed.service.commands.map(({ type }) => type)).toEqual(['test-failover', 'report-failover-test', 'move']);
+    expect(fixture.service.commands.map(({ type }) => type)).toEqual(['test-failover', 'report-failover-test', 'move']);
   });
 
   it('does nothing if the user declines or there is no terminal', async () => {
-    const { code, stderr } = await bed.answer([false], 'failover', 'test', '--ask', url);
+    const { code, stderr } = await fixture.answer([false], 'failover', 'test', '--ask', url);
     expect([code, stderr]).toEqual([1, expect.stringContaining('nyx-primary will be powered off')]);
-    expect(await bed.ask('failover', 'test', '--ask', url)).toMatchObject({ code: 2 });
-    expect(bed.service.commands).toEqual([]);
+    expect(await fixture.ask('failover', 'test', '--ask', url)).toMatchObject({ code: 2 });
+    expect(fixture.service.commands).toEqual([]);
   });
 
   it.each([
@@ -157,27 +157,27 @@ describe('failover test', () => {
       'would not fail over in maintenance mode',
     ],
   ])('is refused if %s', async (_, change, words) => {
-    bed.service.show({ ...statuses.healthyStatus(), seenBy: 'nyx-secondary', ...change });
-    const { code, stderr } = await bed.ask('failover', 'test', '--yes', '--ask', url);
+    fixture.service.show({ ...statuses.healthyStatus(), seenBy: 'nyx-secondary', ...change });
+    const { code, stderr } = await fixture.ask('failover', 'test', '--yes', '--ask', url);
     expect([code, stderr]).toEqual([4, expect.stringContaining(words)]);
-    expect(bed.service.commands).toEqual([]);
+    expect(fixture.service.commands).toEqual([]);
   });
 
   it('is refused for a node without a service, whose loss would look like a fast failover', async () => {
-    const { code, stderr } = await bed.ask('failover', 'test', 'nyx-3', '--yes', '--ask', url);
+    const { code, stderr } = await fixture.ask('failover', 'test', 'nyx-3', '--yes', '--ask', url);
     expect([code, stderr]).toEqual([4, expect.stringContaining('no service is running on nyx-3')]);
-    expect(bed.service.commands).toEqual([]);
+    expect(fixture.service.commands).toEqual([]);
   });
 
   it('is refused if the service URL does not respond beforehand', async () => {
-    const { code, stderr } = await bed.ask('failover', 'test', '--yes', '--ask', 'tcp://127.0.0.1:1');
+    const { code, stderr } = await fixture.ask('failover', 'test', '--yes', '--ask', 'tcp://127.0.0.1:1');
     expect([code, stderr]).toEqual([4, expect.stringContaining('is not responding, so the downtime')]);
   });
 
   it('fails if the node could not be powered off, even though the service responds', async () => {
-    bed.service.onCommand = () =>
-      void bed.service.append('command', 'the test was aborted', { data: { endsFailoverTest: true } });
-    const { code, stdout, stderr } = await bed.ask('failover', 'test', '--yes', '--ask', url);
+    fixture.service.onCommand = () =>
+      void fixture.service.append('command', 'the test was aborted', { data: { endsFailoverTest: true } });
+    const { code, stdout, stderr } = await fixture.ask('failover', 'test', '--yes', '--ask', url);
     expect([code, stdout, stderr]).toEqual([1, '', expect.stringContaining('the test was aborted')]);
   });
 });

@@ -2,9 +2,9 @@
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { outageTable } from '../src/screens/outage-lines.ts';
 import { plainStyles } from '../src/terminal/terminal.ts';
-import { nyxctlBed } from './nyxctl-bed.ts';
+import { nyxctlFixture } from './nyxctl-fixture.ts';
 
-const bed = nyxctlBed();
+const fixture = nyxctlFixture();
 const at = (time: string) => ({ at: `2026-01-01T${time}.000Z` });
 const numbersIn = (lines: readonly string[]) =>
   lines.filter(Boolean).map((line) => JSON.parse(line).seq ?? JSON.parse(line).id);
@@ -17,7 +17,7 @@ function recovery(service: string, time: string, causeSeq: number, downtimeMs: n
 }
 
 beforeAll(async () => {
-  const { service } = bed;
+  const { service } = fixture;
   const node = 'alpha';
   const lost = { node, code: 'node-unresponsive', parameters: { node }, data: { silentMs: 1000 } };
   service.append('node-lost', 'alpha stopped responding', { ...at('03:00:01'), ...lost });
@@ -33,17 +33,17 @@ beforeAll(async () => {
   };
   service.append('failure', 'mail failed on beta', { ...at('05:00:00'), ...mail, ...failure });
   service.append('service-back', 'mail is running again', { ...mail, ...recovery('mail', '05:00:02', 6, 2000, true) });
-  await bed.startApi();
+  await fixture.startApi();
 });
-afterAll(() => bed.remove());
+afterAll(() => fixture.remove());
 
 it('prints one line per outage, and one outage with its errors folded', async () => {
-  const [list, detail] = [await bed.ask('outages'), await bed.ask('outages', '1')];
+  const [list, detail] = [await fixture.ask('outages'), await fixture.ask('outages', '1')];
   await expect(`${list.stdout}\n${detail.stdout}`).toMatchFileSnapshot('golden/outages.txt');
 });
 
 it('shows the whole cause of each outage on a narrow terminal', () => {
-  const incidents = bed.service.history([]).incidents({ only: 'outages' });
+  const incidents = fixture.service.history([]).incidents({ only: 'outages' });
   const lines = outageTable(incidents, at('06:00:00').at, { styles: plainStyles, columns: 44, isInteractive: true });
   expect(lines.filter((line) => line.length > 44)).toEqual([]);
   expect(incidents.map(({ cause }) => lines.join('').replaceAll(/ +/g, ' ').includes(cause.message))).toEqual([
@@ -53,14 +53,14 @@ it('shows the whole cause of each outage on a narrow terminal', () => {
 });
 
 it('does not list an uncertain outage as a fact', async () => {
-  const history = bed.service.history([]);
+  const history = fixture.service.history([]);
   const incidents = history.incidents({ only: 'outages' }).map((each) => ({
     ...each,
     outage: each.outage && { ...each.outage, endedAt: null, certain: each.id !== 1 },
   }));
-  const spy = vi.spyOn(bed.service, 'history').mockReturnValue({ ...history, incidents: () => incidents });
+  const spy = vi.spyOn(fixture.service, 'history').mockReturnValue({ ...history, incidents: () => incidents });
   onTestFinished(() => spy.mockRestore());
-  expect((await bed.ask('outages')).stdout).toMatch(/may be down +shop.*\n.*ongoing +mail/);
+  expect((await fixture.ask('outages')).stdout).toMatch(/may be down +shop.*\n.*ongoing +mail/);
 });
 
 it.each([
@@ -72,14 +72,16 @@ it.each([
   ['outages --since 2026-01-01T03:00:15 --until 2026-01-01T04:00', [1]],
   ['outages --since 2026-01-02', []],
 ])('filters with %s', async (line, expected) => {
-  const { code, stdout } = await bed.ask(...line.split(' '), '--json');
+  const { code, stdout } = await fixture.ask(...line.split(' '), '--json');
   expect([code, numbersIn(stdout.split('\n'))]).toEqual([0, expected]);
 });
 
 it('reads times in the time zone in which it prints them', async () => {
   vi.stubEnv('TZ', 'Asia/Tokyo');
   onTestFinished(() => void vi.unstubAllEnvs());
-  expect((await bed.ask('events', '--since', '14:00', '--until', '14:00:01')).stdout).toMatch(/^ +6 +14:00:00.*\n$/);
+  expect((await fixture.ask('events', '--since', '14:00', '--until', '14:00:01')).stdout).toMatch(
+    /^ +6 +14:00:00.*\n$/,
+  );
 });
 
 it.each([
@@ -90,15 +92,15 @@ it.each([
   ['outages shop', 'Invalid outage ID'],
   ['outages 99', 'No stored incident'],
 ])('refuses %s', async (line, words) => {
-  const { code, stderr } = await bed.ask(...line.split(' '));
+  const { code, stderr } = await fixture.ask(...line.split(' '));
   expect([code > 0, stderr]).toEqual([true, expect.stringContaining(words)]);
 });
 
 it('filters the events that it follows', async () => {
-  const following = bed.watch('events', '--follow', '--json', '--resource', 'mail');
+  const following = fixture.watch('events', '--follow', '--json', '--resource', 'mail');
   await expect.poll(following.lineCount, { timeout: 60_000 }).toBe(2);
-  for (let count = 0; count < 150; count++) bed.service.append('settled', 'the cluster has settled');
-  const { seq } = bed.service.append('failure', 'mail failed on beta', { resource: 'mail' });
+  for (let count = 0; count < 150; count++) fixture.service.append('settled', 'the cluster has settled');
+  const { seq } = fixture.service.append('failure', 'mail failed on beta', { resource: 'mail' });
   await expect.poll(() => numbersIn(following.lines()), { timeout: 20_000 }).toEqual([6, 7, seq]);
   await following.interrupt();
 });

@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { crmSimulate, type SimulatorOptions } from '../src/pacemaker/crm-simulate.ts';
 import { shortImportLines } from '../src/screens/import-lines.ts';
 import { plainStyles } from '../src/terminal/terminal.ts';
-import { type NyxctlBed, nyxctlBed } from './nyxctl-bed.ts';
+import { type NyxctlFixture, nyxctlFixture } from './nyxctl-fixture.ts';
 
 const COROSYNC = readFileSync(join(import.meta.dirname, 'import', 'corosync.conf'), 'utf8');
 const SAME = 'Nyx places every resource on the same node as Pacemaker';
@@ -14,11 +14,11 @@ const SAME = 'Nyx places every resource on the same node as Pacemaker';
 const NOW_MS = Date.parse('2030-01-31T01:00Z');
 const TOKYO_MS = 9 * 3_600_000;
 
-let bed: NyxctlBed;
+let fixture: NyxctlFixture;
 beforeEach(() => {
-  bed = nyxctlBed();
+  fixture = nyxctlFixture();
 });
-afterEach(() => bed.remove());
+afterEach(() => fixture.remove());
 
 const dummy = (id: string, content = ''): string =>
   `<primitive id="${id}" class="ocf" provider="heartbeat" type="Dummy">${content}</primitive>`;
@@ -64,7 +64,7 @@ async function reportOf(scene: Scene): Promise<string> {
 }
 
 function programThat(script: string): string {
-  const program = join(bed.directory, 'crm_simulate');
+  const program = join(fixture.directory, 'crm_simulate');
   writeFileSync(program, `#!/bin/sh\n${script}\n`, { mode: 0o700 });
   return program;
 }
@@ -119,7 +119,7 @@ describe.skipIf(!existsSync('/usr/sbin/crm_simulate'))('with crm_simulate', () =
 });
 
 it.each<[string, () => Scene]>([
-  ['is not installed', () => ({ program: join(bed.directory, 'missing') })],
+  ['is not installed', () => ({ program: join(fixture.directory, 'missing') })],
   ['did not finish within 0.1 s', () => ({ program: programThat('exec sleep 600'), limitMs: 100 })],
   ['failed (3)', () => ({ program: programThat('cat >&2; exit 3') })],
 ])('claims nothing, and shows no password, if crm_simulate %s', async (problem, scene) => {
@@ -130,13 +130,13 @@ it.each<[string, () => Scene]>([
 });
 
 it('ends with the risks, and the first is that fencing is disabled', async () => {
-  expect(await reportOf({ program: join(bed.directory, 'missing') })).toMatch(
+  expect(await reportOf({ program: join(fixture.directory, 'missing') })).toMatch(
     /\nRisks\n {2}Fencing is disabled.*(\n {2}.*)+$/,
   );
 });
 
 it('gives crm_simulate no password in its arguments, and a private directory that is removed afterward', async () => {
-  const seen = join(bed.directory, 'seen');
+  const seen = join(fixture.directory, 'seen');
   await reportOf({ program: programThat(`{ stat -c '%n %a' "$CIB_shadow_dir" "$PWD"; echo "$@"; env; } >${seen}`) });
   const text = readFileSync(seen, 'utf8');
   const [, directory = ''] = /^(\S+) 700\n\1 700\n/.exec(text) ?? [];

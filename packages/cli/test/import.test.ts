@@ -5,19 +5,19 @@ import { join } from 'node:path';
 import { placedPrimitives, readConfiguration } from '@nyx/config';
 import { asManaging } from '@nyx/import';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { type NyxctlBed, nyxctlBed, runHere, timeless } from './nyxctl-bed.ts';
+import { type NyxctlFixture, nyxctlFixture, runHere, timeless } from './nyxctl-fixture.ts';
 
 const SAMPLE = join(import.meta.dirname, 'import');
 const CIB = join(SAMPLE, 'cib.xml');
 const COROSYNC = join(SAMPLE, 'corosync.conf');
 
-let bed: NyxctlBed;
+let fixture: NyxctlFixture;
 let out: string;
 beforeEach(() => {
-  bed = nyxctlBed();
-  out = join(bed.directory, 'new');
+  fixture = nyxctlFixture();
+  out = join(fixture.directory, 'new');
 });
-afterEach(() => bed.remove());
+afterEach(() => fixture.remove());
 
 it('writes a commented configuration and reports on every input item', async () => {
   const { code, stdout, stderr } = await runHere('import', CIB, '--corosync', COROSYNC, '--out', out, '--details');
@@ -25,7 +25,7 @@ it('writes a commented configuration and reports on every input item', async () 
   expect(readFileSync(join(out, 'report.txt'), 'utf8')).toBe(stdout);
   // The comparison of placements depends on whether crm_simulate is installed.
   const report = stdout.replace(/^(In \d+ simulated|Placement was).*\n( .*\n)*/gm, '');
-  await expect(timeless(report, bed)).toMatchFileSnapshot('golden/import.txt');
+  await expect(timeless(report, fixture)).toMatchFileSnapshot('golden/import.txt');
   await expect(readFileSync(join(out, 'nyx.yaml'), 'utf8')).toMatchFileSnapshot('golden/import.yaml');
 });
 
@@ -48,12 +48,12 @@ it('writes passwords only to files that only their owner can read', async () => 
 });
 
 it('reads the CIB and corosync.conf from a pcs backup', async () => {
-  const backup = join(bed.directory, 'backup.tar.bz2');
-  mkdirSync(join(bed.directory, 'files'));
+  const backup = join(fixture.directory, 'backup.tar.bz2');
+  mkdirSync(join(fixture.directory, 'files'));
   for (const name of ['cib.xml', 'corosync.conf']) {
-    writeFileSync(join(bed.directory, 'files', name), readFileSync(join(SAMPLE, name)));
+    writeFileSync(join(fixture.directory, 'files', name), readFileSync(join(SAMPLE, name)));
   }
-  execFileSync('tar', ['-cjf', backup, '-C', join(bed.directory, 'files'), 'cib.xml', 'corosync.conf']);
+  execFileSync('tar', ['-cjf', backup, '-C', join(fixture.directory, 'files'), 'cib.xml', 'corosync.conf']);
   const { stderr } = await runHere('import', backup, '--out', out);
   expect(stderr).toBe('');
   expect(readFileSync(join(out, 'nyx.yaml'), 'utf8')).toContain('10.77.1.1');

@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { externalCases } from '../../scheduler/tools/external-cases.ts';
-import { runHere } from './nyxctl-bed.ts';
+import { runHere } from './nyxctl-fixture.ts';
 import { QUESTIONS } from './questions/questions.ts';
 import { smallCluster } from './questions/small-cluster.ts';
 

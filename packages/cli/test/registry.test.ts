@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { type ApiClient, createApiClient } from '@nyx/api/client';
 import type { Registry } from '@nyx/membership/client';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { RingBed } from '../../membership/test/real-rings.ts';
-import { nyxctlBed, runHere } from './nyxctl-bed.ts';
+import { RingFixture } from '../../membership/test/real-rings.ts';
+import { nyxctlFixture, runHere } from './nyxctl-fixture.ts';
 
-const bed = nyxctlBed();
-const rings = new RingBed(1);
+const fixture = nyxctlFixture();
+const rings = new RingFixture(1);
 let registry: Registry;
 /** While this is pending, the API's requests do not reach the ring. */
 let ringAvailable = Promise.resolve();
@@ -17,10 +17,10 @@ let url: string;
 let fingerprint: string;
 
 beforeAll(async () => {
-  ({ registry } = await (await rings.start(0, { socketPath: bed.ringSocketPath })).client());
+  ({ registry } = await (await rings.start(0, { socketPath: fixture.ringSocketPath })).client());
   // The fixture's own API socket stays closed, as it is while the manager is down.
-  const socketPath = join(bed.directory, 'remote.sock');
-  const api = await bed.startApi({
+  const socketPath = join(fixture.directory, 'remote.sock');
+  const api = await fixture.startApi({
     socketPath,
     tls: () => ({ hosts: ['127.0.0.1'], port: 0 }),
     registry: () => ringAvailable.then(() => registry),
@@ -32,18 +32,18 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await rings.close();
-  await bed.remove();
+  await fixture.remove();
 });
 
 async function remoteOptions(): Promise<readonly string[]> {
-  const file = join(bed.directory, 'token');
+  const file = join(fixture.directory, 'token');
   writeFileSync(file, (await local.createToken('writer', 'administrator')).token, { mode: 0o600 });
   return ['--url', url, '--token-file', file, '--fingerprint', fingerprint];
 }
 
 describe('nyxctl registry', () => {
   it.each([
-    ['without a manager', async () => bed.sockets],
+    ['without a manager', async () => fixture.sockets],
     ['with --url', remoteOptions],
   ])('reads and writes keys %s', async (_name, connection) => {
     const options = await connection();
@@ -72,7 +72,7 @@ describe('nyxctl registry', () => {
     [['registry', 'watch', 'stats.uptime-ms'], /^changed stats.uptime-ms \(dbl\) = \d+, was \(dbl\) = \d+$/],
     [['quorum', '--watch', '--json'], /"quorate":/],
   ])('%j keeps printing until Ctrl-C', async (words, line) => {
-    const watching = bed.watch(...words);
+    const watching = fixture.watch(...words);
     await expect.poll(watching.lineCount).toBeGreaterThan(1);
     expect(watching.lastLine()).toMatch(line);
     expect(await watching.interrupt()).toBe(0);

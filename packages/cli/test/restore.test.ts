@@ -5,7 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { refuseOutdated } from '../src/commands/backup.ts';
-import { nyxctlBed } from './nyxctl-bed.ts';
+import { nyxctlFixture } from './nyxctl-fixture.ts';
 
 const document = 'cluster: nyx\nnodes:\n  no-such-host: { id: 1, links: [10.1.0.1] }\nfencing: unfenced\n';
 
@@ -14,11 +14,11 @@ it.each([
   ['a backup of another host', {}, ['--alone'], 'is not in the backup'],
   ['a damaged backup', null, [], 'is not a backup'],
 ])('refuses %s', async (_, secrets, options, words) => {
-  const bed = nyxctlBed();
-  onTestFinished(() => bed.remove());
-  const path = join(bed.directory, 'backup');
+  const fixture = nyxctlFixture();
+  onTestFinished(() => fixture.remove());
+  const path = join(fixture.directory, 'backup');
   writeFileSync(path, JSON.stringify({ format: 'nyx-backup 1', document, key: '', secrets }));
-  const { stderr } = await bed.ask('restore', path, ...options);
+  const { stderr } = await fixture.ask('restore', path, ...options);
   expect(stderr.replace(/\s+/g, ' ')).toContain(words);
 });
 
@@ -31,21 +31,21 @@ it("takes rejected datagrams for a sign of an outdated backup only if they come 
 });
 
 it('backs up despite a missing secret, and restore warns about resources that were stopped', async () => {
-  const bed = nyxctlBed();
-  onTestFinished(() => bed.remove());
-  const [key, path] = [join(bed.directory, 'key'), join(bed.directory, 'backup')];
+  const fixture = nyxctlFixture();
+  onTestFinished(() => fixture.remove());
+  const [key, path] = [join(fixture.directory, 'key'), join(fixture.directory, 'backup')];
   writeFileSync(key, 'key');
   const web = '{ agent: ocf:heartbeat:Dummy, parameters: { fake: { secret: no-such-secret } } }';
   const asked = { at: '2026-01-01T12:00:00.000Z', by: 'alice', reason: '' };
-  bed.service.documents = [
+  fixture.service.documents = [
     { ...asked, version: 4, origin: '', document: `${document}key-file: ${key}\nresources:\n  web: ${web}\n` },
   ];
-  bed.service.show({ overrides: [{ ...asked, kind: 'stop', node: null, resource: 'web' }] });
-  await bed.startApi();
-  expect(await bed.ask('backup', path)).toMatchObject({
+  fixture.service.show({ overrides: [{ ...asked, kind: 'stop', node: null, resource: 'web' }] });
+  await fixture.startApi();
+  expect(await fixture.ask('backup', path)).toMatchObject({
     code: 0,
     stderr: expect.stringContaining('The secret no-such-secret is missing on this host'),
   });
-  expect((await bed.ask('restore', path, '--alone')).stderr).toMatch(/web\s+is\s+stopped/);
-  expect((await bed.ask('restore', path, '--alone', '--yes')).stderr).toContain('This host');
+  expect((await fixture.ask('restore', path, '--alone')).stderr).toMatch(/web\s+is\s+stopped/);
+  expect((await fixture.ask('restore', path, '--alone', '--yes')).stderr).toContain('This host');
 });

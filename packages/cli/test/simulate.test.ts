@@ -2,20 +2,20 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { type NyxctlBed, nyxctlBed, runHere, timeless } from './nyxctl-bed.ts';
+import { type NyxctlFixture, nyxctlFixture, runHere, timeless } from './nyxctl-fixture.ts';
 import { CIB, CONFIGURATION } from './sample-clusters.ts';
 
-let bed: NyxctlBed;
+let fixture: NyxctlFixture;
 let cib: string;
 let configuration: string;
 beforeAll(() => {
-  bed = nyxctlBed();
-  cib = join(bed.directory, 'cib.xml');
-  configuration = join(bed.directory, 'draft.yaml');
+  fixture = nyxctlFixture();
+  cib = join(fixture.directory, 'cib.xml');
+  configuration = join(fixture.directory, 'draft.yaml');
   writeFileSync(cib, CIB);
   writeFileSync(configuration, CONFIGURATION);
 });
-afterAll(() => bed.remove());
+afterAll(() => fixture.remove());
 
 const golden = (name: string): string => `golden/simulate-${name}.txt`;
 
@@ -75,14 +75,14 @@ describe('simulating from a file', () => {
 
 describe('a live cluster', () => {
   it('is simulated through its API, with the same output format as a file', async () => {
-    await bed.startApi();
-    const { code, stdout } = await bed.ask('what-if', 'node nyx-primary unclean', '--run');
+    await fixture.startApi();
+    const { code, stdout } = await fixture.ask('what-if', 'node nyx-primary unclean', '--run');
     expect(code).toBe(0);
     await expect(stdout).toMatchFileSnapshot(golden('live'));
   });
 
   it('rejects an unknown node', async () => {
-    const { code, stderr } = await bed.ask('what-if', 'node nyx-primry down', '--transition');
+    const { code, stderr } = await fixture.ask('what-if', 'node nyx-primry down', '--transition');
     expect(code).toBe(4);
     expect(stderr).toContain('there is no node "nyx-primry"');
     expect(stderr).toContain('Did you mean "nyx-primary"?');
@@ -115,10 +115,10 @@ describe('invalid input is rejected with a clear message', () => {
     ['a damaged document', CIB.replace('</nodes>', '')],
     ['a document with entities', `<!DOCTYPE cib [<!ENTITY a "a">]>${CIB}`],
   ])('%s', async (what, text) => {
-    const path = join(bed.directory, 'damaged.xml');
+    const path = join(fixture.directory, 'damaged.xml');
     writeFileSync(path, text);
     const { code, stdout, stderr } = await runHere('what-if', '--cib', path);
     expect([code, stdout]).toEqual([1, '']);
-    await expect(timeless(stderr, bed)).toMatchFileSnapshot(golden(`refused-${what.replaceAll(' ', '-')}`));
+    await expect(timeless(stderr, fixture)).toMatchFileSnapshot(golden(`refused-${what.replaceAll(' ', '-')}`));
   });
 });

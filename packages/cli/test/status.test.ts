@@ -8,15 +8,15 @@ import { connectRing, type RingStatus } from '@nyx/membership/client';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { shortStatusScreen, statusScreen } from '../src/screens/status-screen.ts';
 import { plainStyles } from '../src/terminal/terminal.ts';
-import { type NyxctlBed, nyxctlBed, timeless } from './nyxctl-bed.ts';
+import { type NyxctlFixture, nyxctlFixture, timeless } from './nyxctl-fixture.ts';
 
 const WIDE = { columns: 200, styles: plainStyles };
 
-let bed: NyxctlBed;
+let fixture: NyxctlFixture;
 beforeEach(() => {
-  bed = nyxctlBed();
+  fixture = nyxctlFixture();
 });
-afterEach(() => bed.remove());
+afterEach(() => fixture.remove());
 
 /**
  * Starts a real in-process ring as the first of two nodes, and waits until it has formed. The second node never joins.
@@ -37,9 +37,9 @@ const aloneRing = async (
     keys: [new Uint8Array(32).fill(7)],
     timing: TIMING_PROFILES.default,
     quorum: { twoNode: true, waitForAll: true },
-    stateDirectory: `${bed.directory}/ring`,
-    runDirectory: bed.directory,
-    socketPath: bed.ringSocketPath,
+    stateDirectory: `${fixture.directory}/ring`,
+    runDirectory: fixture.directory,
+    socketPath: fixture.ringSocketPath,
     log: silentLog,
     realtime: { active: false, reason: 'not permitted here' },
     manager: () => manager,
@@ -102,9 +102,12 @@ describe('the status screen', () => {
     const countdown = { label: 'Time until fencing', endsAt: '2026-01-01T12:00:12.000Z' };
     const problem = { countdown, nextStep: null, details: ['The peer goes first.'] };
     const warnings = [{ code: 'NYX_CLUSTER_FENCING_FAILS', message: 'beta is lost', remedy: '', problem }];
-    bed.service.show({ ...statuses.healthyStatus({}, { warnings }), lastEvent: 0 });
-    await bed.startApi();
-    const [{ stdout: brief }, { stdout: full }] = [await bed.ask('status'), await bed.ask('status', '--details')];
+    fixture.service.show({ ...statuses.healthyStatus({}, { warnings }), lastEvent: 0 });
+    await fixture.startApi();
+    const [{ stdout: brief }, { stdout: full }] = [
+      await fixture.ask('status'),
+      await fixture.ask('status', '--details'),
+    ];
     expect(brief).toMatch(/Time until fencing: 12 s .*\n.*No action is needed.*\n.*nyxctl status --details/);
     expect([brief, full].map((screen) => screen.includes('The peer goes first.'))).toEqual([false, true]);
   });
@@ -129,9 +132,9 @@ describe('the status screen', () => {
   });
 
   it.each(Object.entries(statuses))('%s', async (name, make) => {
-    bed.service.show({ ...make(), lastEvent: 0 });
-    await bed.startApi();
-    const { code, stdout, stderr } = await bed.ask('status');
+    fixture.service.show({ ...make(), lastEvent: 0 });
+    await fixture.startApi();
+    const { code, stdout, stderr } = await fixture.ask('status');
     expect([code, stderr]).toEqual([0, '']);
     expect(Math.max(...stdout.split('\n').map((line) => line.length))).toBeLessThanOrEqual(80);
     await expect(stdout).toMatchFileSnapshot(`golden/status-${name}.txt`);
@@ -158,16 +161,16 @@ describe('the status screen', () => {
   });
 
   it('reports a waiting node in both status and events', async () => {
-    bed.service.show({ manager: { state: 'joining', reason: 'it waits for beta' } });
-    await bed.startApi();
-    expect((await bed.ask('status')).stdout).toContain('it waits for beta');
-    expect((await bed.ask('events')).stderr).toContain('lacks newer events. Current state: it waits for beta');
+    fixture.service.show({ manager: { state: 'joining', reason: 'it waits for beta' } });
+    await fixture.startApi();
+    expect((await fixture.ask('status')).stdout).toContain('it waits for beta');
+    expect((await fixture.ask('events')).stderr).toContain('lacks newer events. Current state: it waits for beta');
   });
 
   it('prints the API response unchanged with --json', async () => {
-    await bed.startApi();
-    const { stdout } = await bed.ask('status', '--json');
-    expect(JSON.parse(stdout)).toEqual(bed.service.status());
+    await fixture.startApi();
+    const { stdout } = await fixture.ask('status', '--json');
+    expect(JSON.parse(stdout)).toEqual(fixture.service.status());
   });
 });
 
@@ -177,18 +180,18 @@ describe('status --check', () => {
     ['linkDownStatus', 1, 'Link 0 between'],
     ['lostUnfencedStatus', 2, 'NYX CRITICAL - nyx (unknown): nyx-service may be down.'],
   ] as const)('prints one line for %s and exits with %i', async (name, exit, text) => {
-    bed.service.show(statuses[name]());
-    await bed.startApi();
-    const { code, stdout } = await bed.ask('status', '--check');
+    fixture.service.show(statuses[name]());
+    await fixture.startApi();
+    const { code, stdout } = await fixture.ask('status', '--check');
     expect([code, stdout.split('\n')]).toEqual([exit, [expect.stringContaining(text), '']]);
-    const json = await bed.ask('status', '--check', '--json');
-    expect([json.code, JSON.parse(json.stdout)]).toEqual([exit, forPrograms(bed.service.status().verdict)]);
+    const json = await fixture.ask('status', '--check', '--json');
+    expect([json.code, JSON.parse(json.stdout)]).toEqual([exit, forPrograms(fixture.service.status().verdict)]);
   });
 
   it.each([[[]], [['--url', 'https://127.0.0.1:1', '--token-file', '/missing']]])(
     'reports unknown if the status cannot be retrieved: %j',
     async (options) => {
-      const result = await bed.ask('status', '--check', ...options);
+      const result = await fixture.ask('status', '--check', ...options);
       expect(result).toMatchObject({ code: 3, stdout: expect.stringMatching(/^NYX UNKNOWN - .+\n$/) });
     },
   );
@@ -198,13 +201,13 @@ describe('the status while the manager is down', () => {
   it('comes from the ring process and reports that the manager is down', async () => {
     const ring = await aloneRing();
     try {
-      const { code, stdout, stderr } = await bed.ask('status');
+      const { code, stdout, stderr } = await fixture.ask('status');
       expect([code, stderr]).toEqual([0, '']);
       expect(stdout).toContain('nyx (unknown): The manager on nyx-primary is down');
       expect(stdout).toContain('ended 3 times within a minute');
       expect(stdout).toMatch(/nyx-primary +online +this node/);
       expect(stdout).toMatch(/nyx-secondary +never seen/);
-      const json = JSON.parse((await bed.ask('status', '--json')).stdout) as StatusView;
+      const json = JSON.parse((await fixture.ask('status', '--json')).stdout) as StatusView;
       expect(json.manager.state).toBe('down');
       expect(Object.keys(json).sort()).toEqual(Object.keys(statuses.healthyStatus()).sort());
       expect(json.nodes.find((node) => node.name === 'nyx-secondary')?.links).toHaveLength(2);
@@ -219,7 +222,7 @@ describe('the status while the manager is down', () => {
   ])('distinguishes a starting manager from a crashed one after %i restarts', async (restarts, words) => {
     const ring = await aloneRing({ state: 'up', restarts, reason: '' });
     try {
-      expect((await bed.ask('status')).stdout).toContain(words);
+      expect((await fixture.ask('status')).stdout).toContain(words);
     } finally {
       await ring.close();
     }
@@ -228,13 +231,13 @@ describe('the status while the manager is down', () => {
   it.each(['ring', 'links', 'quorum'])('%s shows the state of the ring', async (command) => {
     const ring = await aloneRing();
     try {
-      const { code, stdout } = await bed.ask(command);
+      const { code, stdout } = await fixture.ask(command);
       expect(code).toBe(0);
       expect(stdout).toContain(
         { ring: 'nyx-secondary', links: 'nyx-secondary', quorum: 'two-node and wait-for-all' }[command],
       );
       expect(Math.max(...stdout.split('\n').map((line) => line.length))).toBeLessThanOrEqual(80);
-      const json = JSON.parse((await bed.ask(command, '--json')).stdout) as object;
+      const json = JSON.parse((await fixture.ask(command, '--json')).stdout) as object;
       expect(Object.keys(json).length).toBeGreaterThan(0);
     } finally {
       await ring.close();
@@ -247,7 +250,7 @@ describe('the status while the manager is down', () => {
   ])('sends %j directly to the ring process', async (words, refusal) => {
     const ring = await aloneRing();
     try {
-      const { code, stderr } = await bed.ask(...words);
+      const { code, stderr } = await fixture.ask(...words);
       expect(code).toBe(4);
       expect(stderr).toContain('The manager is not responding. Sending the request directly to the ring process.');
       expect(stderr).toContain(refusal);
@@ -259,7 +262,7 @@ describe('the status while the manager is down', () => {
   it('ring --watch --json prints one line per update until interrupted', async () => {
     const ring = await aloneRing();
     try {
-      const watched = bed.watch('ring', '--watch', '--json');
+      const watched = fixture.watch('ring', '--watch', '--json');
       await vi.waitUntil(() => watched.lineCount() >= 2, { timeout: 20_000 });
       expect(JSON.parse(watched.lines()[0] ?? '')).toMatchObject({ watchdog: { state: 'unusable' }, supervised: [] });
       expect(await watched.interrupt()).toBe(0);
@@ -270,12 +273,12 @@ describe('the status while the manager is down', () => {
 
   it('groups lists the members of each process group', async () => {
     const ring = await aloneRing();
-    const client = await connectRing({ socketPath: bed.ringSocketPath });
+    const client = await connectRing({ socketPath: fixture.ringSocketPath });
     try {
-      expect((await bed.ask('groups')).stdout).toBe('No client has joined a process group.\n');
+      expect((await fixture.ask('groups')).stdout).toBe('No client has joined a process group.\n');
       const joined = await client.join('orders');
       for await (const event of joined.events) if (event.type === 'configuration' && event.members.length === 1) break;
-      const { stdout } = await bed.ask('groups');
+      const { stdout } = await fixture.ask('groups');
       expect(stdout).toMatch(
         /^GROUP +NODE +CLIENT\norders +nyx-primary +\d+\n\nLOCAL CLIENT +SENT .*\n\d+ +0 +\d+ +free\n$/,
       );
@@ -286,33 +289,35 @@ describe('the status while the manager is down', () => {
   });
 
   it('exits with 3 and names the socket if no process responds', async () => {
-    const { code, stdout, stderr } = await bed.ask('status');
+    const { code, stdout, stderr } = await fixture.ask('status');
     expect([code, stdout]).toEqual([3, '']);
-    expect(timeless(stderr, bed)).toContain('Cannot reach the API at /bed/api.sock: the socket does not exist.');
-    expect(await bed.ask('quorum')).toMatchObject({ code: 3 });
+    expect(timeless(stderr, fixture)).toContain(
+      'Cannot reach the API at /fixture/api.sock: the socket does not exist.',
+    );
+    expect(await fixture.ask('quorum')).toMatchObject({ code: 3 });
   });
 });
 
 describe('status --watch', () => {
   it('prints one line per change with --json', async () => {
-    await bed.startApi();
-    const watching = bed.watch('status', '--watch', '--json');
+    await fixture.startApi();
+    const watching = fixture.watch('status', '--watch', '--json');
     await expect.poll(watching.lineCount, { timeout: 20_000 }).toBeGreaterThanOrEqual(2);
-    bed.service.show({ settled: false });
+    fixture.service.show({ settled: false });
     await expect.poll(() => (JSON.parse(watching.lastLine()) as StatusView).settled, { timeout: 20_000 }).toBe(false);
     expect(await watching.interrupt()).toBe(0);
   });
 
   it('falls back to the ring process while the manager is down, and switches back afterwards', async () => {
     const ring = await aloneRing();
-    const api = await bed.startApi();
+    const api = await fixture.startApi();
     const state = () => (JSON.parse(watching.lastLine()) as StatusView).manager.state;
-    const watching = bed.watch('status', '--watch', '--json');
+    const watching = fixture.watch('status', '--watch', '--json');
     try {
       await expect.poll(watching.lineCount, { timeout: 20_000 }).toBeGreaterThanOrEqual(1);
       await api.close();
       await expect.poll(state, { timeout: 20_000 }).toBe('down');
-      await bed.startApi();
+      await fixture.startApi();
       await expect.poll(state, { timeout: 20_000 }).toBe('dc');
       expect(await watching.interrupt()).toBe(0);
     } finally {

@@ -3,18 +3,18 @@
 import { statuses } from '@nyx/api/testing';
 import { forPrograms } from '@nyx/foundation';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { type NyxctlBed, nyxctlBed } from './nyxctl-bed.ts';
+import { type NyxctlFixture, nyxctlFixture } from './nyxctl-fixture.ts';
 
-let bed: NyxctlBed;
+let fixture: NyxctlFixture;
 beforeEach(async () => {
-  bed = nyxctlBed();
-  await bed.startApi();
+  fixture = nyxctlFixture();
+  await fixture.startApi();
 });
-afterEach(() => bed.remove());
+afterEach(() => fixture.remove());
 
 it('breaks a sentence between words, and keeps a long command on one line', async () => {
-  const path = `${bed.directory}/cluster.key`;
-  const lines = await bed.onTerminal('key', 'generate', path);
+  const path = `${fixture.directory}/cluster.key`;
+  const lines = await fixture.onTerminal('key', 'generate', path);
   expect(lines.filter((line) => line.length > 80)).toEqual([
     `ssh root@NODE install -D -m 0600 /dev/stdin ${path} < ${path}`,
   ]);
@@ -22,16 +22,16 @@ it('breaks a sentence between words, and keeps a long command on one line', asyn
 
 it.each(['config show', 'config show --json'])('adds no line break to %s', async (command) => {
   const document = `cluster: nyx # ${'a long comment '.repeat(9)}.\n`;
-  bed.service.documents = bed.service.documents.map((version) => ({ ...version, document }));
-  const { stdout } = await bed.ask(...command.split(' '));
+  fixture.service.documents = fixture.service.documents.map((version) => ({ ...version, document }));
+  const { stdout } = await fixture.ask(...command.split(' '));
   expect(stdout).toContain(document.trim());
-  expect(await bed.onTerminal(...command.split(' '))).toEqual(stdout.trimEnd().split('\n'));
+  expect(await fixture.onTerminal(...command.split(' '))).toEqual(stdout.trimEnd().split('\n'));
 });
 
 it('keeps the headline and the next step of a long status in view', async () => {
   const status = statuses.lostUnfencedStatus();
-  bed.service.show(status);
-  const visible = (await bed.onTerminal('status')).slice(-23).join(' ').replace(/ +/g, ' ');
+  fixture.service.show(status);
+  const visible = (await fixture.onTerminal('status')).slice(-23).join(' ').replace(/ +/g, ' ');
   expect(visible).toContain(status.verdict.headline);
   expect(visible).toContain(forPrograms(status.verdict.problems[0]?.nextStep?.text));
 });

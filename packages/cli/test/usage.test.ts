@@ -3,21 +3,21 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { argumentRange } from '../src/arguments/command-line.ts';
 import { ENTRIES } from '../src/command-table.ts';
-import { nyxctlBed, runHere } from './nyxctl-bed.ts';
+import { nyxctlFixture, runHere } from './nyxctl-fixture.ts';
 
 describe('the nyxctl process', () => {
   it('prints a usage error on stderr and exits with 2', async () => {
-    const bed = nyxctlBed();
-    const { code, stdout, stderr } = await bed.run('sttus');
-    await bed.remove();
+    const fixture = nyxctlFixture();
+    const { code, stdout, stderr } = await fixture.run('sttus');
+    await fixture.remove();
     expect([code, stdout]).toEqual([2, '']);
     expect(stderr).toBe('nyxctl: Unknown command "sttus".\n  Did you mean nyxctl status?\n');
   });
 
   it('prints only its version for --version', async () => {
-    const bed = nyxctlBed();
-    const finished = await bed.run('--version');
-    await bed.remove();
+    const fixture = nyxctlFixture();
+    const finished = await fixture.run('--version');
+    await fixture.remove();
     const { version } = JSON.parse(readFileSync(new URL('../../../package.json', import.meta.url), 'utf8')) as {
       version: string;
     };

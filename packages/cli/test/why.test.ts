@@ -3,19 +3,19 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { statuses } from '@nyx/api/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { type NyxctlBed, nyxctlBed, runHere, timeless } from './nyxctl-bed.ts';
+import { type NyxctlFixture, nyxctlFixture, runHere, timeless } from './nyxctl-fixture.ts';
 import { CIB, CONFIGURATION } from './sample-clusters.ts';
 
 const PREFERRED = '<rsc_location id="prefer-west" rsc="service" node="west" score="50"/>';
 const FAILED = `<lrm_rsc_op id="web_monitor_10000" operation="monitor" interval="10000" call-id="3" rc-code="7"
   op-status="0" transition-key="1:1:0:a"/></lrm_resource><lrm_resource id="power"`;
 
-let bed: NyxctlBed;
+let fixture: NyxctlFixture;
 const files = { plain: '', preferring: '', failed: '', fenced: '', draft: '' };
 beforeAll(() => {
-  bed = nyxctlBed();
+  fixture = nyxctlFixture();
   const write = (name: string, text: string): string => {
-    const path = join(bed.directory, name);
+    const path = join(fixture.directory, name);
     writeFileSync(path, text);
     return path;
   };
@@ -25,7 +25,7 @@ beforeAll(() => {
   files.fenced = write('fenced.xml', CIB.replace('in_ccm="true" crmd="online"', 'in_ccm="false" crmd="offline"'));
   files.draft = write('draft.yaml', CONFIGURATION);
 });
-afterAll(() => bed.remove());
+afterAll(() => fixture.remove());
 
 describe('on a file', () => {
   it.each([
@@ -45,7 +45,7 @@ describe('on a file', () => {
   ])('%s', async (name, argv) => {
     const { code, stdout, stderr } = await runHere(...argv());
     expect([code, stderr]).toEqual([0, '']);
-    await expect(timeless(stdout, bed)).toMatchFileSnapshot(`golden/${name}.txt`);
+    await expect(timeless(stdout, fixture)).toMatchFileSnapshot(`golden/${name}.txt`);
   });
 
   it('prints the whole answer as JSON', async () => {
@@ -59,23 +59,25 @@ describe('on a file', () => {
 
 describe('a live cluster', () => {
   it('is queried through its API', async () => {
-    await bed.startApi();
+    await fixture.startApi();
     for (const [name, argv] of [
       ['why-live', ['why', 'res_ip']],
       ['why-not-live', ['why', 'res_ip', 'nyx-secondary']],
       ['what-if-live', ['what-if', 'node', 'nyx-primary', 'lost']],
     ] as const) {
-      const { code, stdout, stderr } = await bed.ask(...argv);
+      const { code, stdout, stderr } = await fixture.ask(...argv);
       expect([code, stderr]).toEqual([0, '']);
-      await expect(timeless(stdout, bed)).toMatchFileSnapshot(`golden/${name}.txt`);
+      await expect(timeless(stdout, fixture)).toMatchFileSnapshot(`golden/${name}.txt`);
     }
   });
 
   it('warns that a node that cannot be fenced would not fail over', async () => {
     const why = 'power-primary cannot power off nyx-primary';
-    bed.service.show({ takeoverGaps: [{ node: 'nyx-primary', resources: ['nyx-service'], why, uncertain: false }] });
-    const { stdout } = await bed.ask('what-if', 'node', 'nyx-primary', 'lost');
-    bed.service.show({ takeoverGaps: [] });
+    fixture.service.show({
+      takeoverGaps: [{ node: 'nyx-primary', resources: ['nyx-service'], why, uncertain: false }],
+    });
+    const { stdout } = await fixture.ask('what-if', 'node', 'nyx-primary', 'lost');
+    fixture.service.show({ takeoverGaps: [] });
     expect(stdout.replace(/\s+/g, ' ')).toContain(`nyx-service would not fail over: ${why}.`);
   });
 
@@ -84,43 +86,47 @@ describe('a live cluster', () => {
     [true, 'and its failover is uncertain'],
   ])('follows the status about a failover: uncertain %s', async (uncertain, outlook) => {
     const gap = { node: 'nyx-primary', resources: ['nyx-service'], why: 'a reason', uncertain };
-    bed.service.show({ takeoverGaps: [gap] });
-    const { stdout } = await bed.ask('why', 'res_ip');
-    bed.service.show({ takeoverGaps: [] });
+    fixture.service.show({ takeoverGaps: [gap] });
+    const { stdout } = await fixture.ask('why', 'res_ip');
+    fixture.service.show({ takeoverGaps: [] });
     expect(stdout).toContain(`res_ip runs on nyx-primary, ${outlook}: a reason.`);
   });
 
   it('reports when a resource moved, and the root cause', async () => {
-    const lost = bed.service.append('node-lost', 'nyx-secondary stopped answering');
-    const fenced = bed.service.append('fencing-succeeded', 'nyx-secondary was fenced', { cause: lost.seq });
+    const lost = fixture.service.append('node-lost', 'nyx-secondary stopped answering');
+    const fenced = fixture.service.append('fencing-succeeded', 'nyx-secondary was fenced', { cause: lost.seq });
     const data = { from: 'nyx-secondary', to: 'nyx-primary', originSeq: lost.seq };
-    bed.service.append('failover', 'res_ip runs on nyx-primary now', { resource: 'res_ip', cause: fenced.seq, data });
-    const { stdout } = await bed.ask('why', 'res_ip');
+    fixture.service.append('failover', 'res_ip runs on nyx-primary now', {
+      resource: 'res_ip',
+      cause: fenced.seq,
+      data,
+    });
+    const { stdout } = await fixture.ask('why', 'res_ip');
     expect(stdout).toMatch(/Moved from nyx-secondary at .*:\snyx-secondary\sstopped\sanswering\./);
   });
 
   it('does not quote the previous failover during an outage', async () => {
     const { resources } = statuses.healthyStatus();
-    bed.service.show({ resources: resources.map((each) => ({ ...each, state: 'unknown' })) });
-    const { stdout } = await bed.ask('why', 'res_ip');
-    bed.service.show({ resources });
+    fixture.service.show({ resources: resources.map((each) => ({ ...each, state: 'unknown' })) });
+    const { stdout } = await fixture.ask('why', 'res_ip');
+    fixture.service.show({ resources });
     expect(stdout).not.toContain('Moved from');
   });
 
   it('reports a later restart on the same node instead of the move', async () => {
-    const { seq: cause } = bed.service.append('quorum', 'a reboot');
+    const { seq: cause } = fixture.service.append('quorum', 'a reboot');
     const start = { resource: 'res_ip', node: 'nyx-primary', cause, data: { operation: 'start', originSeq: cause } };
-    bed.service.append('operation-finished', 'start of res_ip on nyx-primary done', start);
-    const { stdout } = await bed.ask('why', 'res_ip');
+    fixture.service.append('operation-finished', 'start of res_ip on nyx-primary done', start);
+    const { stdout } = await fixture.ask('why', 'res_ip');
     expect(stdout).toMatch(/res_ip was last started at .*: a reboot\./);
     expect(stdout).not.toContain('Moved from');
   });
 
   it('rejects unknown input and suggests a similar name', async () => {
-    const unknown = await bed.ask('why', 'res_pi');
+    const unknown = await fixture.ask('why', 'res_pi');
     expect(unknown.code).toBe(4);
     expect(unknown.stderr).toContain('Did you mean "res_ip"?');
-    const unclear = await bed.ask('what-if', 'the', 'moon', 'falls');
+    const unclear = await fixture.ask('what-if', 'the', 'moon', 'falls');
     expect(unclear.code).toBe(4);
     expect(unclear.stderr).toContain('"the moon falls" is not a valid assumption');
   });

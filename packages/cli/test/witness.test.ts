@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { readCredentials } from '../src/changes/witness-credentials.ts';
 import { EXIT } from '../src/exit-code.ts';
-import { type NyxctlBed, nyxctlBed } from './nyxctl-bed.ts';
+import { type NyxctlFixture, nyxctlFixture } from './nyxctl-fixture.ts';
 
 const DOCUMENT = `cluster: nyx
 nodes:
@@ -25,14 +25,14 @@ const WITNESS = {
   nodes: [],
 };
 
-let bed: NyxctlBed;
+let fixture: NyxctlFixture;
 beforeEach(async () => {
-  bed = nyxctlBed();
+  fixture = nyxctlFixture();
   const at = '2026-01-01T12:00:00.000Z';
-  bed.service.documents = [{ version: 4, at, by: 'alice', reason: '', origin: 'nyx.yaml', document: DOCUMENT }];
-  await bed.startApi();
+  fixture.service.documents = [{ version: 4, at, by: 'alice', reason: '', origin: 'nyx.yaml', document: DOCUMENT }];
+  await fixture.startApi();
 });
-afterEach(() => bed.remove());
+afterEach(() => fixture.remove());
 
 it.each([
   ['add https://w --backend consul', 'Unknown backend'],
@@ -42,7 +42,7 @@ it.each([
   ['add https://w --secret absent', 'needs credentials'],
   ['remove', 'alpha and beta could not be fenced'],
 ])('refuses witness %s', async (words, message) => {
-  const { code, stderr } = await bed.ask('witness', ...words.split(' '));
+  const { code, stderr } = await fixture.ask('witness', ...words.split(' '));
   expect(stderr.replaceAll(/\s+/g, ' ')).toContain(message);
   expect(stderr).not.toContain('hunter2');
   expect(code).not.toBe(EXIT.done);
@@ -53,15 +53,15 @@ it.each([
   ['changing', '500ms', EXIT.timedOut],
   ['alone', '1min', EXIT.failed],
 ] as const)('disarm succeeds only once it is in effect: %s', async (state, timeout, code) => {
-  bed.service.show({ witness: { ...WITNESS, state } });
-  expect(await bed.ask('witness', 'disarm', '--timeout', timeout)).toMatchObject({ code });
+  fixture.service.show({ witness: { ...WITNESS, state } });
+  expect(await fixture.ask('witness', 'disarm', '--timeout', timeout)).toMatchObject({ code });
 });
 
 it('fails with the reason if a watchdog cannot be armed', async () => {
   const watchdog = { armed: false, driver: null, timeoutMs: null, tested: false, error: 'the device is busy' };
   const nodes = [{ name: 'beta', problem: null, watchdog, takeoverMs: null }];
-  bed.service.show({ witness: { ...WITNESS, state: 'degraded', nodes } });
-  const { code, stdout } = await bed.ask('witness', 'arm');
+  fixture.service.show({ witness: { ...WITNESS, state: 'degraded', nodes } });
+  const { code, stdout } = await fixture.ask('witness', 'arm');
   expect(stdout).toMatch(/beta +watchdog cannot be armed: the device is busy/);
   expect(code).toBe(EXIT.failed);
 });
@@ -71,10 +71,10 @@ it.each([
   ['iTCO_wdt', false],
 ])('warns only about softdog, and still succeeds: %s', async (driver, isWarned) => {
   const watchdog = { armed: true, driver, timeoutMs: 3000, tested: false, error: null };
-  bed.service.show({
+  fixture.service.show({
     witness: { ...WITNESS, state: 'ready', nodes: [{ name: 'beta', problem: null, watchdog, takeoverMs: 7000 }] },
   });
-  const { code, stdout } = await bed.ask('witness', 'status');
+  const { code, stdout } = await fixture.ask('witness', 'status');
   expect(/Warning +The watchdog of beta is softdog/.test(stdout)).toBe(isWarned);
   expect(code).toBe(EXIT.done);
 });
@@ -85,7 +85,7 @@ it.each([
   ['a saved token is not saved again', 'nyx', 'first', { secret: 'witness', credentials: 'first' }],
   ['another kind of store does not get the token', 'etcd', '', { secret: null, credentials: null }],
 ] as const)('witness add: %s', async (_name, backend, answer, expected) => {
-  const { directory } = bed;
+  const { directory } = fixture;
   writeFileSync(join(directory, 'witness'), 'first\n', { mode: 0o600 });
   writeFileSync(join(directory, 'witness-2'), 'second', { mode: 0o600 });
   const terminal = { askSecret: async () => answer, note: () => {} };
@@ -94,12 +94,12 @@ it.each([
 });
 
 it('removes the self-fencing together with the witness', async () => {
-  await bed.ask('witness', 'remove', '--unfenced');
-  expect(bed.service.commands).toMatchObject([{ document: expect.not.stringMatching(/witness|watchdog/) }]);
+  await fixture.ask('witness', 'remove', '--unfenced');
+  expect(fixture.service.commands).toMatchObject([{ document: expect.not.stringMatching(/witness|watchdog/) }]);
 });
 
 it('does not replace a watchdog that the ring feeds', async () => {
   const document = DOCUMENT.replace('self-fencing: true', 'timeout: 20s');
-  bed.service.documents = bed.service.documents.map((version) => ({ ...version, document }));
-  expect((await bed.ask('witness', 'add', 'https://w')).stderr).toContain('already feed a watchdog');
+  fixture.service.documents = fixture.service.documents.map((version) => ({ ...version, document }));
+  expect((await fixture.ask('witness', 'add', 'https://w')).stderr).toContain('already feed a watchdog');
 });

@@ -4,7 +4,7 @@ import { constraintWords, editableEntries } from '@nyx/config/editing';
 import type { AgentManual } from '@nyx/contract';
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { nyxctlBed } from '../../cli/test/nyxctl-bed.ts';
+import { nyxctlFixture } from '../../cli/test/nyxctl-fixture.ts';
 import { constraintForm } from '../src/forms/constraint-form.ts';
 import { entryForm } from '../src/forms/entry-form.ts';
 import { fieldOfProblem } from '../src/forms/form-model.ts';
@@ -62,14 +62,14 @@ const MANUAL: AgentManual = {
   })),
 };
 
-const bed = nyxctlBed();
+const fixture = nyxctlFixture();
 beforeAll(async () => {
-  bed.service.documents = [
+  fixture.service.documents = [
     { version: 4, at: '2026-01-01T12:00:00.000Z', by: '', reason: '', origin: '', document: DOCUMENT },
   ];
-  await bed.startApi();
+  await fixture.startApi();
 });
-afterAll(() => bed.remove());
+afterAll(() => fixture.remove());
 
 type Inputs = Record<string, string>;
 
@@ -82,7 +82,10 @@ async function fill(subject: string, inputs: Inputs) {
     noun === 'resource' || noun === 'fence-device'
       ? entryForm(context, noun, entry)
       : constraintForm(context, ENTRIES.constraints[Number(id)]);
-  return { fields, ...(await bed.service.editor.draft({ base: 4, change, secretKeys: Object.keys(passwords) }, '')) };
+  return {
+    fields,
+    ...(await fixture.service.editor.draft({ base: 4, change, secretKeys: Object.keys(passwords) }, '')),
+  };
 }
 
 /** Returns the document of the form, after checking that its command submits the same one, with all comments. */
@@ -92,11 +95,11 @@ async function submitted(subject: string, inputs: Inputs): Promise<string> {
   const { command = '', data } = proposal ?? {};
   const document = data?.document ?? '';
   const script = `nyxctl() { printf '%s\\0' "$@"; }; ${withReason(command, "-it's $late")}`;
-  const { code, stderr } = await bed.ask(
+  const { code, stderr } = await fixture.ask(
     ...execFileSync('bash', ['-c', script], { encoding: 'utf8' }).split('\0').slice(0, -1),
   );
   expect(code, command + stderr).toBe(0);
-  expect(bed.service.commands.pop(), command).toEqual({ type: 'configure', ...data });
+  expect(fixture.service.commands.pop(), command).toEqual({ type: 'configure', ...data });
   for (const comment of DOCUMENT.match(/#.*/g) ?? []) expect(document).toContain(comment);
   expect(command + document).not.toMatch(/REDACTED|typed-secret/);
   return document;

@@ -5,7 +5,7 @@ import { awaitShutdown } from './graceful-shutdown.ts';
 import type { ManagerExit } from './supervision/manager-child.ts';
 
 /** Creates a fake ring and a fake manager. The test controls when and how each exits. */
-function bed() {
+function fixture() {
   const signals = new EventEmitter();
   const ended = Promise.withResolvers<'left' | 'closed'>();
   const managerExit = Promise.withResolvers<ManagerExit>();
@@ -27,7 +27,7 @@ function bed() {
 
 describe('graceful shutdown of a node', () => {
   test('announces the shutdown to peers once the manager has moved all resources away', async () => {
-    const { signals, managerExit, calls, errors, outcome } = bed();
+    const { signals, managerExit, calls, errors, outcome } = fixture();
     signals.emit('SIGTERM', 'SIGTERM');
     managerExit.resolve('left');
     expect(await outcome).toBe('left');
@@ -36,7 +36,7 @@ describe('graceful shutdown of a node', () => {
   });
 
   test('does not announce the shutdown if the manager dies first', async () => {
-    const { signals, managerExit, calls, errors, outcome } = bed();
+    const { signals, managerExit, calls, errors, outcome } = fixture();
     signals.emit('SIGTERM', 'SIGTERM');
     managerExit.resolve('unclean');
     expect(await outcome).toBe('unclean');
@@ -45,7 +45,7 @@ describe('graceful shutdown of a node', () => {
   });
 
   test('succeeds if the ring has left, even if the manager is killed afterwards', async () => {
-    const { signals, ended, managerExit, errors, outcome } = bed();
+    const { signals, ended, managerExit, errors, outcome } = fixture();
     signals.emit('SIGTERM', 'SIGTERM');
     ended.resolve('left');
     await ended.promise;
@@ -55,7 +55,7 @@ describe('graceful shutdown of a node', () => {
   });
 
   test('stops waiting on a second signal', async () => {
-    const { signals, calls, outcome } = bed();
+    const { signals, calls, outcome } = fixture();
     signals.emit('SIGTERM', 'SIGTERM');
     signals.emit('SIGINT', 'SIGINT');
     expect(await outcome).toBe('unclean');

@@ -6,10 +6,10 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { connectRing } from '../src/client/index.ts';
 import type { TimingProfile } from '../src/index.ts';
-import type { RingBed } from './bed.ts';
 import { LineProcess } from './line-process.ts';
 import { buildPrograms, type Programs } from './programs.ts';
 import type { RingNodeArguments } from './ring-node.ts';
+import type { RingTestbed } from './testbed.ts';
 
 const here = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
 
@@ -39,13 +39,13 @@ export interface Contender {
 const START_DEADLINE_MS = 30_000;
 
 abstract class NodesInNamespaces {
-  protected readonly bed: RingBed;
+  protected readonly testbed: RingTestbed;
   protected readonly directory = mkdtempSync(join(tmpdir(), 'nyxbench-'));
   protected readonly nodes = new Map<number, LineProcess<MembersLine>>();
   readonly #clients: { readonly index: number; readonly process: LineProcess<unknown> }[] = [];
 
-  constructor(bed: RingBed) {
-    this.bed = bed;
+  constructor(testbed: RingTestbed) {
+    this.testbed = testbed;
   }
 
   kill(index: number): void {
@@ -54,7 +54,7 @@ abstract class NodesInNamespaces {
   }
 
   close(): void {
-    for (let index = 0; index < this.bed.nodeCount; index += 1) this.kill(index);
+    for (let index = 0; index < this.testbed.nodeCount; index += 1) this.kill(index);
     rmSync(this.directory, { recursive: true, force: true });
   }
 
@@ -75,14 +75,14 @@ export class NyxContender extends NodesInNamespaces implements Contender {
   readonly #options: NyxOptions;
   readonly #programs: Programs;
 
-  constructor(bed: RingBed, options: NyxOptions) {
-    super(bed);
+  constructor(testbed: RingTestbed, options: NyxOptions) {
+    super(testbed);
     this.#options = options;
     this.#programs = buildPrograms(this.directory);
   }
 
   async start(index: number): Promise<void> {
-    const { addresses } = this.bed;
+    const { addresses } = this.testbed;
     const { timing, isMulticast } = this.#options;
     const words: RingNodeArguments = {
       index,
@@ -92,7 +92,7 @@ export class NyxContender extends NodesInNamespaces implements Contender {
       isMulticast,
       waitForAll: false,
     };
-    const enter = ['ip', 'netns', 'exec', this.bed.namespace(index)];
+    const enter = ['ip', 'netns', 'exec', this.testbed.namespace(index)];
     const node = new LineProcess<MembersLine>([...enter, ...this.#programs.ring, JSON.stringify(words)]);
     this.nodes.set(index, node);
     await node.line(({ up }) => up !== undefined, START_DEADLINE_MS);
@@ -128,8 +128,8 @@ export class NyxContender extends NodesInNamespaces implements Contender {
 export class CorosyncContender extends NodesInNamespaces implements Contender {
   readonly #program: string;
 
-  constructor(bed: RingBed) {
-    super(bed);
+  constructor(testbed: RingTestbed) {
+    super(testbed);
     this.#program = join(this.directory, 'corosync-client');
     execFileSync('gcc', ['-O2', '-o', this.#program, here('corosync-client.c'), '-lcpg']);
     writeFileSync(join(this.directory, 'authkey'), Buffer.alloc(256, 1), { mode: 0o400 });
@@ -142,7 +142,7 @@ export class CorosyncContender extends NodesInNamespaces implements Contender {
     // Give each node private shared memory and state directories, as on a separate machine.
     const mounts = ['/dev/shm', '/var/lib/corosync', '/run'].map((path) => `mount -t tmpfs tmpfs ${path}`);
     const script = `${mounts.join(' && ')} && exec corosync -f -c ${join(this.directory, 'corosync.conf')}`;
-    const command = ['ip', 'netns', 'exec', this.bed.namespace(index), 'unshare', '-m', '--propagation', 'private'];
+    const command = ['ip', 'netns', 'exec', this.testbed.namespace(index), 'unshare', '-m', '--propagation', 'private'];
     this.nodes.set(index, new LineProcess<MembersLine>([...command, 'sh', '-c', script]));
     const deadlineMs = performance.now() + START_DEADLINE_MS;
     for (;;) {
@@ -173,7 +173,7 @@ export class CorosyncContender extends NodesInNamespaces implements Contender {
   }
 
   #configuration(): string {
-    const nodes = this.bed.addresses.map(
+    const nodes = this.testbed.addresses.map(
       (links, index) =>
         `node {\n nodeid: ${index + 1}\n name: node-${index + 1}\n ${links.map((address, link) => `ring${link}_addr: ${address}`).join('\n ')}\n}`,
     );

@@ -3,9 +3,9 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { RingBed } from './bed.ts';
 import type { Contender, MembersLine } from './contenders.ts';
 import type { LineProcess } from './line-process.ts';
+import type { RingTestbed } from './testbed.ts';
 
 const FORMING_DEADLINE_MS = 60_000;
 const NOTICE_DEADLINE_MS = 60_000;
@@ -21,16 +21,16 @@ export function median(values: readonly number[]): number | null {
  * Starts all nodes and returns one watching client per node. Each node needs one, because Corosync's client sees only
  * group members.
  */
-async function startAll(bed: RingBed, contender: Contender): Promise<LineProcess<MembersLine>[]> {
-  for (let index = 0; index < bed.nodeCount; index += 1) await contender.start(index);
-  return Array.from({ length: bed.nodeCount }, (_, index) => contender.watch(index));
+async function startAll(testbed: RingTestbed, contender: Contender): Promise<LineProcess<MembersLine>[]> {
+  for (let index = 0; index < testbed.nodeCount; index += 1) await contender.start(index);
+  return Array.from({ length: testbed.nodeCount }, (_, index) => contender.watch(index));
 }
 
 /** Starts all nodes, waits until the first node sees them all, and returns that node's watcher. */
-async function formed(bed: RingBed, contender: Contender): Promise<LineProcess<MembersLine>> {
-  const [watcher] = await startAll(bed, contender);
-  if (!watcher) throw new Error('a bed has at least one node');
-  await settled(watcher, bed.nodeCount);
+async function formed(testbed: RingTestbed, contender: Contender): Promise<LineProcess<MembersLine>> {
+  const [watcher] = await startAll(testbed, contender);
+  if (!watcher) throw new Error('a testbed has at least one node');
+  await settled(watcher, testbed.nodeCount);
   return watcher;
 }
 
@@ -47,21 +47,25 @@ async function settled(watcher: LineProcess<MembersLine>, count: number): Promis
  * Kills the last node repeatedly. Returns the time from each kill until a client on the first node sees the new
  * membership.
  */
-export async function detectionMs(bed: RingBed, contender: Contender, deaths: number): Promise<readonly number[]> {
-  const watchers = await startAll(bed, contender);
-  const victim = bed.nodeCount - 1;
+export async function detectionMs(
+  testbed: RingTestbed,
+  contender: Contender,
+  deaths: number,
+): Promise<readonly number[]> {
+  const watchers = await startAll(testbed, contender);
+  const victim = testbed.nodeCount - 1;
   const took: number[] = [];
   for (let death = 0; death < deaths; death += 1) {
     const [watcher] = watchers as [LineProcess<MembersLine>];
-    await settled(watcher, bed.nodeCount);
+    await settled(watcher, testbed.nodeCount);
     // Use a random delay, so that the simulated node failures are not correlated with the ring's timers.
     await delay(300 + Math.random() * 700);
     const diedAtMs = Date.now();
     // The ports go down first, so that the peers see no sign of the exit.
-    bed.setPorts(victim, 'down');
+    testbed.setPorts(victim, 'down');
     const cutMs = Date.now() - diedAtMs;
     contender.kill(victim);
-    const noticed = await watcher.line(hasAll(bed.nodeCount - 1, diedAtMs), NOTICE_DEADLINE_MS);
+    const noticed = await watcher.line(hasAll(testbed.nodeCount - 1, diedAtMs), NOTICE_DEADLINE_MS);
     const noticedMs = (noticed.atMs ?? 0) - diedAtMs;
     took.push(noticedMs);
     const others = watcher.lines.flatMap(({ members, atMs }) => (members && (atMs ?? 0) >= diedAtMs ? [members] : []));
@@ -69,7 +73,7 @@ export async function detectionMs(bed: RingBed, contender: Contender, deaths: nu
       `  failure ${death + 1}: ${Math.round(noticedMs)} ms (${cutMs} ms to take the ports down); ` +
         `members ${others.join(' then ')}`,
     );
-    bed.setPorts(victim, 'up');
+    testbed.setPorts(victim, 'up');
     await contender.start(victim);
     watchers[victim] = contender.watch(victim);
   }
@@ -125,16 +129,16 @@ function hiccups(pid: number, isRealtimeAllowed: boolean): () => void {
 
 /** Counts membership changes on a saturated host during `minutes`, and records the highest suspicion timeout. */
 export async function falseAlarms(
-  bed: RingBed,
+  testbed: RingTestbed,
   contender: Contender,
   minutes: number,
   isRealtimeAllowed: boolean,
 ): Promise<{ readonly changes: number; readonly widestSuspicionMs: number }> {
-  const watcher = await formed(bed, contender);
+  const watcher = await formed(testbed, contender);
   const health = contender.client<{ readonly suspicionTimeoutMs?: number }>(0, 'health');
   const before = watcher.lines.length;
   const endLoad = saturate();
-  const endHiccups = hiccups(contender.pid(bed.nodeCount - 1), isRealtimeAllowed);
+  const endHiccups = hiccups(contender.pid(testbed.nodeCount - 1), isRealtimeAllowed);
   await delay(minutes * 60_000);
   endHiccups();
   endLoad();
@@ -144,13 +148,13 @@ export async function falseAlarms(
 
 /** Measures client-to-client throughput in agreed messages per second, for each message size. */
 export async function throughput(
-  bed: RingBed,
+  testbed: RingTestbed,
   contender: Contender,
   lengths: readonly number[],
   durationMs: number,
 ): Promise<ReadonlyMap<number, number>> {
-  await formed(bed, contender);
-  for (let index = 1; index < bed.nodeCount; index += 1) {
+  await formed(testbed, contender);
+  for (let index = 1; index < testbed.nodeCount; index += 1) {
     await contender.client<MembersLine>(index, 'receive').line(({ up }) => up !== undefined, FORMING_DEADLINE_MS);
   }
   const rates = new Map<number, number>();
@@ -171,8 +175,8 @@ export interface RoundTrip {
 }
 
 /** Measures the round-trip time of small messages between clients on two nodes, in microseconds. */
-export async function roundTripUs(bed: RingBed, contender: Contender, count: number): Promise<RoundTrip> {
-  await formed(bed, contender);
+export async function roundTripUs(testbed: RingTestbed, contender: Contender, count: number): Promise<RoundTrip> {
+  await formed(testbed, contender);
   await contender.client<MembersLine>(1, 'receive').line(({ up }) => up !== undefined, FORMING_DEADLINE_MS);
   const pinger = contender.client<Partial<RoundTrip>>(0, 'round-trip', String(count));
   const { p50 = 0, p99 = 0 } = await pinger.line((line) => line.p50 !== undefined, FORMING_DEADLINE_MS);
@@ -191,11 +195,11 @@ const pssMiB = (pid: number): number => {
 
 /** Measures an idle ring's CPU time per minute and its memory usage. */
 export async function idleCost(
-  bed: RingBed,
+  testbed: RingTestbed,
   contender: Contender,
   seconds: number,
 ): Promise<{ readonly cpuSecondsPerMinute: number; readonly pssMiB: number }> {
-  const watcher = await formed(bed, contender);
+  const watcher = await formed(testbed, contender);
   watcher.kill();
   await delay(5000);
   const pid = contender.pid(0);

@@ -1,5 +1,5 @@
 /**
- * Benchmarks the ring against Corosync, one after the other on the same test bed. The last line of stdout is a JSON
+ * Benchmarks the ring against Corosync, one after the other on the same testbed. The last line of stdout is a JSON
  * object.
  *
  * Options, with defaults:
@@ -18,9 +18,9 @@
 import { execFileSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
 import type { TimingProfile } from '../src/index.ts';
-import { RingBed } from './bed.ts';
 import { type Contender, CorosyncContender, NyxContender } from './contenders.ts';
 import { detectionMs, falseAlarms, idleCost, median, roundTripUs, saturate, throughput } from './measurements.ts';
+import { RingTestbed } from './testbed.ts';
 
 const PARTS = ['detection', 'false-alarms', 'under-load', 'throughput', 'round-trip', 'idle'] as const;
 
@@ -96,16 +96,16 @@ const isRealtimeAllowed = ((): boolean => {
   }
 })();
 
-type Make<Made = Contender> = (bed: RingBed) => Made;
+type Make<Made = Contender> = (testbed: RingTestbed) => Made;
 const nyx =
   (timing: TimingProfile = 'default', isRealtime = isRealtimeAllowed): Make =>
-  (bed) =>
-    new NyxContender(bed, { timing, isRealtime, isMulticast: false });
-const nyxMulticast = (bed: RingBed): NyxContender =>
-  new NyxContender(bed, { timing: 'default', isRealtime: isRealtimeAllowed, isMulticast: true });
-const corosync: Make | null = haveCorosync() ? (bed) => new CorosyncContender(bed) : null;
+  (testbed) =>
+    new NyxContender(testbed, { timing, isRealtime, isMulticast: false });
+const nyxMulticast = (testbed: RingTestbed): NyxContender =>
+  new NyxContender(testbed, { timing: 'default', isRealtime: isRealtimeAllowed, isMulticast: true });
+const corosync: Make | null = haveCorosync() ? (testbed) => new CorosyncContender(testbed) : null;
 
-/** Removes the running system under test and its bed. */
+/** Removes the running system under test and its testbed. */
 let cleanUp = (): void => {};
 for (const signal of ['SIGINT', 'SIGTERM'] as const) {
   process.on(signal, () => {
@@ -115,26 +115,26 @@ for (const signal of ['SIGINT', 'SIGTERM'] as const) {
 }
 
 /**
- * Runs one measurement on a fresh test bed. Returns `null` if the system is unavailable or the part was not selected.
+ * Runs one measurement on a fresh testbed. Returns `null` if the system is unavailable or the part was not selected.
  */
 async function measured<Result, Made extends Contender>(
   name: string,
   part: (typeof PARTS)[number],
   nodeCount: number,
   make: Make<Made> | null,
-  measure: (bed: RingBed, contender: Made) => Promise<Result>,
+  measure: (testbed: RingTestbed, contender: Made) => Promise<Result>,
 ): Promise<Result | null> {
   if (!parts.has(part) || make === null) return null;
   say(`${part}: ${name}, ${nodeCount} nodes`);
-  const bed = new RingBed(nodeCount);
-  const contender = make(bed);
+  const testbed = new RingTestbed(nodeCount);
+  const contender = make(testbed);
   cleanUp = () => {
     cleanUp = () => {};
     contender.close();
-    bed.remove();
+    testbed.remove();
   };
   try {
-    const result = await measure(bed, contender);
+    const result = await measure(testbed, contender);
     say(`  ${JSON.stringify(result instanceof Map ? Object.fromEntries(result) : result)}`);
     return result;
   } finally {
@@ -146,7 +146,8 @@ async function detection(name: string, make: Make | null): Promise<{ readonly me
   const took: number[] = [];
   for (const nodeCount of [2, 5]) {
     took.push(
-      ...((await measured(name, 'detection', nodeCount, make, (bed, it) => detectionMs(bed, it, deathCount))) ?? []),
+      ...((await measured(name, 'detection', nodeCount, make, (testbed, it) => detectionMs(testbed, it, deathCount))) ??
+        []),
     );
   }
   return { medianMs: median(took) };
@@ -156,8 +157,8 @@ async function load(): Promise<{ falseAlarms: number | null; underLoad: object }
   const runs = [];
   for (const isRealtime of isRealtimeAllowed ? [true, false] : [false]) {
     const name = isRealtime ? 'Nyx in realtime' : 'Nyx without realtime';
-    const run = await measured(name, 'false-alarms', 2, nyx('default', isRealtime), (bed, it) =>
-      falseAlarms(bed, it, loadMinutes, isRealtimeAllowed),
+    const run = await measured(name, 'false-alarms', 2, nyx('default', isRealtime), (testbed, it) =>
+      falseAlarms(testbed, it, loadMinutes, isRealtimeAllowed),
     );
     if (run) runs.push(run);
   }
@@ -166,10 +167,10 @@ async function load(): Promise<{ falseAlarms: number | null; underLoad: object }
     'under-load',
     2,
     nyx('default', false),
-    async (bed, it) => {
+    async (testbed, it) => {
       const endLoad = saturate();
       try {
-        return await detectionMs(bed, it, deathCount);
+        return await detectionMs(testbed, it, deathCount);
       } finally {
         endLoad();
       }
@@ -187,10 +188,10 @@ async function load(): Promise<{ falseAlarms: number | null; underLoad: object }
 async function rates(): Promise<readonly object[]> {
   const rows: object[] = [];
   for (const nodes of nodeCounts) {
-    const ask = (bed: RingBed, it: Contender) => throughput(bed, it, lengths, durationMs);
+    const ask = (testbed: RingTestbed, it: Contender) => throughput(testbed, it, lengths, durationMs);
     const own = await measured('Nyx', 'throughput', nodes, nyx(), ask);
-    const multicast = await measured('Nyx, multicast', 'throughput', nodes, nyxMulticast, async (bed, it) => ({
-      perSecond: Object.fromEntries(await ask(bed, it)),
+    const multicast = await measured('Nyx, multicast', 'throughput', nodes, nyxMulticast, async (testbed, it) => ({
+      perSecond: Object.fromEntries(await ask(testbed, it)),
       share: await it.multicastShare(),
     }));
     const other = await measured('Corosync', 'throughput', nodes, corosync, ask);
@@ -209,7 +210,7 @@ async function rates(): Promise<readonly object[]> {
 }
 
 const ROUND_TRIPS = 2000;
-const trip = (bed: RingBed, it: Contender) => roundTripUs(bed, it, ROUND_TRIPS);
+const trip = (testbed: RingTestbed, it: Contender) => roundTripUs(testbed, it, ROUND_TRIPS);
 const result = {
   detection: {
     default: await detection('Nyx', nyx()),
@@ -223,7 +224,7 @@ const result = {
     multicastP50: (await measured('Nyx, multicast', 'round-trip', 2, nyxMulticast, trip))?.p50 ?? null,
     corosyncP50: (await measured('Corosync', 'round-trip', 2, corosync, trip))?.p50 ?? null,
   },
-  idle: (await measured('Nyx', 'idle', 2, nyx(), (bed, it) => idleCost(bed, it, idleSeconds))) ?? {
+  idle: (await measured('Nyx', 'idle', 2, nyx(), (testbed, it) => idleCost(testbed, it, idleSeconds))) ?? {
     cpuSecondsPerMinute: null,
     pssMiB: null,
   },

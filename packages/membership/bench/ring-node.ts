@@ -36,7 +36,7 @@ const ring = await startRing({
   stateDirectory: `${directory}/state-${index}`,
   runDirectory: `${directory}/run-${index}`,
   log: silentLog,
-  realtime: { active: false, reason: 'left to the test bed' },
-  manager: () => ({ state: 'down', restarts: 0, reason: 'no manager in the test bed' }),
+  realtime: { active: false, reason: 'left to the testbed' },
+  manager: () => ({ state: 'down', restarts: 0, reason: 'no manager in the testbed' }),
 });
 process.stdout.write(`${JSON.stringify({ up: ring.socketPath })}\n`);

@@ -3,15 +3,15 @@ import { afterEach, expect, it } from 'vitest';
 import { SAFE_DATAGRAM_BYTES } from '../src/core/links/path-probe.ts';
 import type { MulticastOptions, MulticastState, RingOptions } from '../src/index.ts';
 import { loopbackAddress } from './loopback-address.ts';
-import { membersOf, RingBed, type RingUnderTest, reached, TOLERANT_TIMING } from './real-rings.ts';
+import { membersOf, RingFixture, type RingUnderTest, reached, TOLERANT_TIMING } from './real-rings.ts';
 
 const multicast: MulticastOptions = { group: '239.192.77.1', port: 15_505, ttl: 1 };
 /** No stall of a busy machine may change the ring, because these tests assert that nothing does. */
 const timing = { ...TOLERANT_TIMING, suspicionTimeoutMs: 20_000, tokenTimeoutMs: 20_000 };
 
-const beds: RingBed[] = [];
+const fixtures: RingFixture[] = [];
 afterEach(async () => {
-  for (const bed of beds.splice(0)) await bed.close();
+  for (const fixture of fixtures.splice(0)) await fixture.close();
 });
 
 const untilState = (under: RingUnderTest, state: MulticastState): Promise<void> =>
@@ -21,11 +21,11 @@ const untilState = (under: RingUnderTest, state: MulticastState): Promise<void> 
   );
 
 async function startPair(changes: Partial<RingOptions> = {}) {
-  const bed = new RingBed(2);
-  beds.push(bed);
+  const fixture = new RingFixture(2);
+  fixtures.push(fixture);
   const options = { multicast, timing, ...changes };
-  const [first, second] = [await bed.start(0, options), await bed.start(1, options)];
-  for (const under of bed.rings) await untilState(under, 'active');
+  const [first, second] = [await fixture.start(0, options), await fixture.start(1, options)];
+  for (const under of fixture.rings) await untilState(under, 'active');
   const group = await (await first.client()).join('test');
   const events = group.events[Symbol.asyncIterator]();
   /** Resolves once both nodes have a message of `bytes` bytes from the first. */

@@ -33,8 +33,8 @@ export const TOLERANT_TIMING = {
   consensusTimeoutMs: 3600,
 };
 
-/** A test bed of rings that share a node list. `close` removes everything. */
-export class RingBed {
+/** A test fixture of rings that share a node list. `close` removes everything. */
+export class RingFixture {
   readonly directory = mkdtempSync(join(tmpdir(), 'nyx-rings-'));
   readonly rings: RingUnderTest[] = [];
   readonly #clients: RingClient[] = [];

@@ -3,13 +3,13 @@ import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { RegistryChange, RegistryWatch } from '../src/client/index.ts';
-import { RingBed } from './real-rings.ts';
+import { RingFixture } from './real-rings.ts';
 
-let bed: RingBed;
+let fixture: RingFixture;
 beforeEach(() => {
-  bed = new RingBed(2);
+  fixture = new RingFixture(2);
 });
-afterEach(() => bed.close());
+afterEach(() => fixture.close());
 
 const times = <Value>(count: number, call: (index: number) => Promise<Value>) =>
   Promise.all(Array.from({ length: count }, (_, index) => call(index)));
@@ -20,12 +20,12 @@ async function firstChange(watch: RegistryWatch, isWanted = (_change: RegistryCh
 }
 
 test('watchers see members, the configuration and statistics change', async () => {
-  const one = await bed.start(0);
+  const one = await fixture.start(0);
   const { registry } = await one.client();
   const member = await registry.watch('runtime.members.node-2.state');
   const link = await registry.watch('stats.links.node-2.0.state');
   const config = await registry.watch('config.');
-  await bed.start(1);
+  await fixture.start(1);
   expect(await firstChange(member, (change) => change.new?.value === 'joined')).toMatchObject({ kind: 'changed' });
   expect(await firstChange(link)).toMatchObject({ old: { value: 'down' }, new: { value: 'up' } });
   await one.ring.changeNodes(one.options.nodes.slice(0, 1), { twoNode: false, waitForAll: false });
@@ -33,8 +33,8 @@ test('watchers see members, the configuration and statistics change', async () =
 });
 
 test('every documented key exists', async () => {
-  const { registry } = await (await bed.start(0)).client();
-  await bed.start(1);
+  const { registry } = await (await fixture.start(0)).client();
+  await fixture.start(1);
   const page = readFileSync(new URL('../../../docs/reference/registry.md', import.meta.url), 'utf8');
   const keys = [...page.matchAll(/^\| `.*\| `((?:config|runtime|stats)\.[^`]+)`/gm)].map(([, key = '']) =>
     key.replace('NODE', 'node-2'),
@@ -45,7 +45,7 @@ test('every documented key exists', async () => {
 
 test('no entry contains the cluster key', async () => {
   const key = randomBytes(32);
-  const { registry } = await (await bed.start(0, { keys: [key] })).client();
+  const { registry } = await (await fixture.start(0, { keys: [key] })).client();
   const entries = await registry.list();
   for (const form of [key.toString('hex'), key.toString('base64'), key.toString('base64url'), key.join()]) {
     expect(entries.map(({ value }) => value).join()).not.toContain(form);
@@ -54,7 +54,7 @@ test('no entry contains the cluster key', async () => {
 });
 
 test('a list of many pages is complete, and a watcher that did not read is told what it missed', async () => {
-  const { registry } = await (await bed.start(0)).client();
+  const { registry } = await (await fixture.start(0)).client();
   const watch = await registry.watch('app.');
   const entries = await times(100, (index) => registry.set(`app.${999 - index}`, 'str', 'x'.repeat(4096)));
   expect(await registry.list('app.')).toEqual(entries.map(({ changed: _, ...entry }) => entry).toReversed());
@@ -63,7 +63,7 @@ test('a list of many pages is complete, and a watcher that did not read is told 
 });
 
 test('another client is served in the middle of a burst of requests, and no request is lost', async () => {
-  const one = await bed.start(0);
+  const one = await fixture.start(0);
   const [{ registry }, other] = [await one.client(), await one.client()];
   await registry.set('a.n', 'u32', 0);
   const first = registry.increment('a.n');
@@ -74,7 +74,7 @@ test('another client is served in the middle of a burst of requests, and no requ
 });
 
 test('a watch is released when it or its connection closes, and throws when the ring stops', async () => {
-  const one = await bed.start(0);
+  const one = await fixture.start(0);
   for (let round = 0; round < 3; round += 1) {
     const client = await one.client();
     const closed = await client.registry.watch('app.');

@@ -10,18 +10,18 @@ import { type GroupEvent, type GroupHandle, ringConnections } from '../src/clien
 import { type DatagramInFlight, TIMING_PROFILES } from '../src/index.ts';
 import { ClientFrame } from '../src/protocol/client.ts';
 import { loopbackAddress } from './loopback-address.ts';
-import { membersOf, RingBed, type RingUnderTest, reached } from './real-rings.ts';
+import { membersOf, RingFixture, type RingUnderTest, reached } from './real-rings.ts';
 
-const beds: RingBed[] = [];
+const fixtures: RingFixture[] = [];
 
-function newBed(nodeCount: number): RingBed {
-  const bed = new RingBed(nodeCount);
-  beds.push(bed);
-  return bed;
+function newFixture(nodeCount: number): RingFixture {
+  const fixture = new RingFixture(nodeCount);
+  fixtures.push(fixture);
+  return fixture;
 }
 
 afterEach(async () => {
-  for (const bed of beds.splice(0)) await bed.close();
+  for (const fixture of fixtures.splice(0)) await fixture.close();
 });
 
 async function formed(rings: readonly RingUnderTest[]): Promise<void> {
@@ -58,8 +58,8 @@ const absentStates = ({ ring }: RingUnderTest): readonly string[] =>
 
 describe('rings over UDP', () => {
   it('form a three-node membership, agree on message order, and report lost and left members', async () => {
-    const bed = newBed(3);
-    const rings = await bed.startAll();
+    const fixture = newFixture(3);
+    const rings = await fixture.startAll();
     await formed(rings);
     const kept: (ReturnType<typeof keep> & { readonly group: GroupHandle })[] = [];
     for (const ring of rings) {
@@ -98,10 +98,10 @@ describe('rings over UDP', () => {
   });
 
   it('keep their membership when one link fails, and report the link as down', async () => {
-    const bed = newBed(2);
+    const fixture = newFixture(2);
     let isCut = false;
     const passesDatagram = ({ link }: DatagramInFlight): boolean => !isCut || link !== 0;
-    const rings = await bed.startAll({ passesDatagram });
+    const rings = await fixture.startAll({ passesDatagram });
     await formed(rings);
     const before = rings.map(({ ring }) => ring.status().membership.configuration.ring);
     isCut = true;
@@ -123,8 +123,12 @@ describe('rings over UDP', () => {
   });
 
   it('reject a node with a different key and name both keys, while the other nodes form a ring', async () => {
-    const bed = newBed(3);
-    const rings = [await bed.start(0), await bed.start(1), await bed.start(2, { keys: [new Uint8Array(32).fill(2)] })];
+    const fixture = newFixture(3);
+    const rings = [
+      await fixture.start(0),
+      await fixture.start(1),
+      await fixture.start(2, { keys: [new Uint8Array(32).fill(2)] }),
+    ];
     await reached(
       () => rings.slice(0, 2).every((ring) => membersOf(ring).length === 2),
       () => rings.map(membersOf),
@@ -147,8 +151,8 @@ describe('rings over UDP', () => {
   });
 
   it('reject a node with different quorum settings and name both values on both sides', async () => {
-    const bed = newBed(2);
-    const rings = [await bed.start(0), await bed.start(1, { quorum: { twoNode: true, waitForAll: false } })];
+    const fixture = newFixture(2);
+    const rings = [await fixture.start(0), await fixture.start(1, { quorum: { twoNode: true, waitForAll: false } })];
     const reasons = (): readonly (string | undefined)[] =>
       rings.map(({ ring }) => ring.status().refusedPeers[0]?.reason);
     await reached(() => reasons().every((reason) => reason !== undefined), reasons);
@@ -159,12 +163,12 @@ describe('rings over UDP', () => {
   });
 
   it('name the disk as the reason if neither disk nor clock covers a ring with the peer', async () => {
-    const bed = newBed(2);
+    const fixture = newFixture(2);
     let behindMs = 3_600_000;
     // A directory in place of the temporary file makes every write fail, even for root.
-    mkdirSync(join(bed.directory, 'state-0', 'ring-sequence.new'), { recursive: true });
-    const one = await bed.start(0, { wallClock: { epochMs: () => Date.now() - behindMs } });
-    const two = await bed.start(1, { timing: TIMING_PROFILES['wide-area'] });
+    mkdirSync(join(fixture.directory, 'state-0', 'ring-sequence.new'), { recursive: true });
+    const one = await fixture.start(0, { wallClock: { epochMs: () => Date.now() - behindMs } });
+    const two = await fixture.start(1, { timing: TIMING_PROFILES['wide-area'] });
     const refusals = () => one.ring.status().refusedPeers;
     await reached(() => refusals().length > 0, refusals);
     expect(refusals()).toMatchObject([{ peer: 'node-2', cause: 'ring-state-unwritable' }]);
@@ -174,8 +178,8 @@ describe('rings over UDP', () => {
   });
 
   it('count invalid datagrams by reason and keep running', async () => {
-    const bed = newBed(2);
-    const rings = await bed.startAll();
+    const fixture = newFixture(2);
+    const rings = await fixture.startAll();
     await formed(rings);
     const stranger = createSocket('udp4');
     for (const bytes of [Buffer.from('x'), Buffer.alloc(60, 1), Buffer.alloc(2000, 255), Buffer.alloc(0)]) {
@@ -196,13 +200,13 @@ describe('rings over UDP', () => {
   });
 
   it('start and log a warning if a link address is missing', async () => {
-    const bed = newBed(2);
+    const fixture = newFixture(2);
     const nodes = [0, 1].map((index) => ({
       id: index + 1,
       name: `node-${index + 1}`,
       addresses: [loopbackAddress(index, 0), `192.0.2.${index + 1}`],
     })) as unknown as RingUnderTest['options']['nodes'];
-    const rings = await bed.startAll({ nodes });
+    const rings = await fixture.startAll({ nodes });
     await formed(rings);
     expect(rings[0]?.log.lines).toContain(
       'warn: a link cannot be used: no interface of this host has the address 192.0.2.1',
@@ -210,8 +214,8 @@ describe('rings over UDP', () => {
   });
 
   it('change their links at runtime and remain one ring', async () => {
-    const bed = newBed(2);
-    const rings = await bed.startAll();
+    const fixture = newFixture(2);
+    const rings = await fixture.startAll();
     await formed(rings);
     const before = rings.map(({ ring }) => ring.status().membership.configuration.ring);
     const nodes = (rings[0]?.options.nodes ?? []).map((node, index) => ({
@@ -241,7 +245,7 @@ describe('rings over UDP', () => {
   });
 
   it('grow from one node to three and shrink again at runtime without losing quorum', async () => {
-    const bed = newBed(3);
+    const fixture = newFixture(3);
     const all = [0, 1, 2].map((index) => ({
       id: nodeId(index + 1),
       name: nodeName(`node-${index + 1}`),
@@ -251,7 +255,7 @@ describe('rings over UDP', () => {
       nodes: all.slice(0, count),
       quorum: { twoNode: count === 2, waitForAll: count === 2 },
     });
-    const rings = [await bed.start(0, of(1))];
+    const rings = [await fixture.start(0, of(1))];
     await formed(rings);
     const quorum = () => rings.map(({ ring }) => ring.status().membership.quorum);
     const wasQuorate: boolean[] = [];
@@ -263,7 +267,7 @@ describe('rings over UDP', () => {
       const { nodes, quorum: options } = of(count);
       for (const { ring } of rings) await ring.changeNodes(nodes, options);
       expect(absentStates(rings[0] as RingUnderTest)).toEqual([`node-${count} never-seen`]);
-      rings.push(await bed.start(count - 1, of(count)));
+      rings.push(await fixture.start(count - 1, of(count)));
       await formed(rings);
       expect(quorum().map(({ expectedVotes }) => expectedVotes)).toEqual(rings.map(() => count));
     }
@@ -279,13 +283,13 @@ describe('rings over UDP', () => {
   });
 
   it('readmit a restarted node with a new incarnation', async () => {
-    const bed = newBed(2);
-    const rings = await bed.startAll();
+    const fixture = newFixture(2);
+    const rings = await fixture.startAll();
     await formed(rings);
     const [one, two] = rings as [RingUnderTest, RingUnderTest];
     const former = two.ring.status().membership.self.incarnation;
     await two.ring.close();
-    const again = await bed.start(1);
+    const again = await fixture.start(1);
     await formed([one, again]);
     const seen = one.ring.status().membership.configuration.members.find(({ name }) => name === 'node-2');
     expect(seen?.incarnation).toBe(again.ring.status().membership.self.incarnation);
@@ -295,8 +299,8 @@ describe('rings over UDP', () => {
 
 describe('the clients of a ring', () => {
   it('receive the current membership view first, then each change', async () => {
-    const bed = newBed(2);
-    const one = await bed.start(0);
+    const fixture = newFixture(2);
+    const one = await fixture.start(0);
     const client = await one.client();
     const counts: number[] = [];
     const watching = (async () => {
@@ -305,21 +309,21 @@ describe('the clients of a ring', () => {
         if (counts.at(-1) === 2) break;
       }
     })();
-    await bed.start(1);
+    await fixture.start(1);
     await watching;
     expect(counts.at(-1)).toBe(2);
     expect(counts.slice(0, -1).every((count) => count < 2)).toBe(true);
   });
 
   it('see wait-for-all apply again after a graceful leave but not a crash, and can cancel it', async () => {
-    const bed = newBed(2);
-    const [one, two] = (await bed.startAll()) as [RingUnderTest, RingUnderTest];
+    const fixture = newFixture(2);
+    const [one, two] = (await fixture.startAll()) as [RingUnderTest, RingUnderTest];
     await formed([one, two]);
     await two.ring.leave();
     await one.ring.close();
     const quorum = ({ ring }: RingUnderTest) => ring.status().membership.quorum;
     const startedAlone = async (): Promise<RingUnderTest> => {
-      const ring = await bed.start(0);
+      const ring = await fixture.start(0);
       await formed([ring]);
       return ring;
     };
@@ -337,8 +341,8 @@ describe('the clients of a ring', () => {
   });
 
   it('can report a fenced node to all members', async () => {
-    const bed = newBed(3);
-    const rings = await bed.startAll();
+    const fixture = newFixture(3);
+    const rings = await fixture.startAll();
     await formed(rings);
     const [one, two, three] = rings as [RingUnderTest, RingUnderTest, RingUnderTest];
     const { node, incarnation } = three.ring.status().membership.self;
@@ -355,8 +359,8 @@ describe('the clients of a ring', () => {
   });
 
   it('can set valid expected votes, which apply on all members and survive a restart', async () => {
-    const bed = newBed(3);
-    const rings = await bed.startAll();
+    const fixture = newFixture(3);
+    const rings = await fixture.startAll();
     await formed(rings);
     const [one, two, three] = rings as [RingUnderTest, RingUnderTest, RingUnderTest];
     const client = await one.client();
@@ -375,7 +379,7 @@ describe('the clients of a ring', () => {
       () => !three.ring.status().membership.quorum.quorate,
       () => three.ring.status().membership.quorum,
     );
-    const again = await bed.start(1);
+    const again = await fixture.start(1);
     expect(expected(again)).toBe(5);
     await formed([one, three, again]);
     await reached(
@@ -385,20 +389,20 @@ describe('the clients of a ring', () => {
   });
 
   it('get an error when the ring stops or is not running', async () => {
-    const bed = newBed(1);
-    const one = await bed.start(0);
+    const fixture = newFixture(1);
+    const one = await fixture.start(0);
     const client = await one.client();
     const group = await client.join('g');
     const { ended } = keep(group);
     await one.ring.close();
     await expect(client.closed).resolves.toMatchObject({ code: 'NYX_RING_CONNECTION_LOST' });
     await expect(ended).resolves.toMatchObject({ code: 'NYX_RING_CONNECTION_LOST' });
-    await expect(bed.connect(one.ring.socketPath)).rejects.toMatchObject({ code: 'NYX_RING_UNREACHABLE' });
+    await expect(fixture.connect(one.ring.socketPath)).rejects.toMatchObject({ code: 'NYX_RING_UNREACHABLE' });
   });
 
   it('reconnect to a restarted ring with ringConnections', async () => {
-    const bed = newBed(1);
-    const first = await bed.start(0);
+    const fixture = newFixture(1);
+    const first = await fixture.start(0);
     const ending = new AbortController();
     const clients: number[] = [];
     const incarnations = new Set<number>();
@@ -407,15 +411,15 @@ describe('the clients of a ring', () => {
       clients.push(self.client);
       incarnations.add(self.incarnation);
       if (incarnations.size === 2) ending.abort();
-      else void first.ring.close().then(() => bed.start(0));
+      else void first.ring.close().then(() => fixture.start(0));
     }
     expect(clients.length).toBe(2);
     expect(incarnations.size).toBe(2);
   });
 
   it('leave their groups when they call leave or close', async () => {
-    const bed = newBed(1);
-    const one = await bed.start(0);
+    const fixture = newFixture(1);
+    const one = await fixture.start(0);
     const watcher = await (await one.client()).join('g');
     const { events } = keep(watcher);
     const leaving = await (await one.client()).join('g');
@@ -430,8 +434,8 @@ describe('the clients of a ring', () => {
   });
 
   it('leave cleanly even if they close while the ring is writing to them', async () => {
-    const bed = newBed(1);
-    const one = await bed.start(0);
+    const fixture = newFixture(1);
+    const one = await fixture.start(0);
     const talker = await (await one.client()).join('g');
     const { events } = keep(talker);
     const CLOSINGS = 20;
@@ -451,13 +455,13 @@ describe('the clients of a ring', () => {
   });
 
   it('finish closing even if the ring never processes the disconnect', async () => {
-    const bed = newBed(1);
-    const one = await bed.start(0);
+    const fixture = newFixture(1);
+    const one = await fixture.start(0);
     const path = `${one.ring.socketPath}.relayed`;
     const toRing = connect(one.ring.socketPath);
     const relay = createServer();
     await once(relay.listen(path), 'listening');
-    const connecting = bed.connect(path);
+    const connecting = fixture.connect(path);
     const [toClient] = (await once(relay, 'connection')) as [Socket];
     toClient.pipe(toRing).pipe(toClient);
     const client = await connecting;
@@ -470,8 +474,8 @@ describe('the clients of a ring', () => {
   });
 
   it('are disconnected as too slow if they do not read', async () => {
-    const bed = newBed(1);
-    const one = await bed.start(0);
+    const fixture = newFixture(1);
+    const one = await fixture.start(0);
     const group = await (await one.client()).join('g');
     const { events } = keep(group);
     const deaf = connect(one.ring.socketPath);
@@ -492,8 +496,8 @@ describe('the clients of a ring', () => {
   });
 
   it('can make the node leave the cluster gracefully', async () => {
-    const bed = newBed(2);
-    const rings = await bed.startAll();
+    const fixture = newFixture(2);
+    const rings = await fixture.startAll();
     await formed(rings);
     const [one, two] = rings as [RingUnderTest, RingUnderTest];
     await (await two.client()).leaveCluster();
@@ -505,8 +509,8 @@ describe('the clients of a ring', () => {
   });
 
   it('get an error for invalid frames without affecting other clients', async () => {
-    const bed = newBed(1);
-    const one = await bed.start(0);
+    const fixture = newFixture(1);
+    const one = await fixture.start(0);
     const answers: string[] = [];
     for (const bytes of [
       'GET / HTTP/1.1\r\n\r\n',
@@ -534,15 +538,15 @@ describe('the clients of a ring', () => {
   });
 
   it('connect to a socket that only its owner can open', async () => {
-    const bed = newBed(1);
-    const one = await bed.start(0);
+    const fixture = newFixture(1);
+    const one = await fixture.start(0);
     expect(statSync(one.ring.socketPath).mode & 0o777).toBe(0o600);
   });
 
   it('can be supervised, with reports for a missed heartbeat and for recovery', async () => {
-    const bed = newBed(1);
+    const fixture = newFixture(1);
     const reported: string[] = [];
-    const one = await bed.start(0, { onSupervision: ({ type, name }) => reported.push(`${type} ${name}`) });
+    const one = await fixture.start(0, { onSupervision: ({ type, name }) => reported.push(`${type} ${name}`) });
     const client = await one.client();
     const supervised = await client.supervise({ name: 'worker', intervalMs: 60, recovery: 'report' });
     await supervised.start();

@@ -3,16 +3,16 @@ import { performance } from 'node:perf_hooks';
 import { afterEach, describe, expect, it } from 'vitest';
 import { resetWithinMs } from '../src/core/guard/guard-terms.ts';
 import { EndingWatchdog } from './ending-watchdog.ts';
-import { RingBed, type RingUnderTest, reached, TOLERANT_TIMING } from './real-rings.ts';
+import { RingFixture, type RingUnderTest, reached, TOLERANT_TIMING } from './real-rings.ts';
 
 const QUICK = { ...TOLERANT_TIMING, suspicionTimeoutMs: 600, tokenTimeoutMs: 1500, consensusTimeoutMs: 1800 };
-const beds: GuardedBed[] = [];
+const fixtures: GuardedFixture[] = [];
 
 interface Guarded extends RingUnderTest {
   readonly watchdog: EndingWatchdog;
 }
 
-class GuardedBed extends RingBed {
+class GuardedFixture extends RingFixture {
   /** The partitioned nodes, whose datagrams are dropped in both directions. */
   readonly cut = new Set<number>();
   readonly guarded: Guarded[] = [];
@@ -34,16 +34,16 @@ class GuardedBed extends RingBed {
   }
 }
 
-function newBed(nodes: number): GuardedBed {
-  const bed = new GuardedBed(nodes);
-  beds.push(bed);
-  return bed;
+function newFixture(nodes: number): GuardedFixture {
+  const fixture = new GuardedFixture(nodes);
+  fixtures.push(fixture);
+  return fixture;
 }
 
 afterEach(async () => {
-  for (const bed of beds.splice(0)) {
-    await bed.close();
-    for (const { watchdog } of bed.guarded) watchdog.disarm();
+  for (const fixture of fixtures.splice(0)) {
+    await fixture.close();
+    for (const { watchdog } of fixture.guarded) watchdog.disarm();
   }
 });
 
@@ -52,8 +52,8 @@ const stateOf = ({ ring }: RingUnderTest, name: string) =>
 
 describe('a node with an armed watchdog', () => {
   it('is reset when partitioned from the majority, and counts as fenced only afterwards', async () => {
-    const bed = newBed(3);
-    const [one, two, three] = await bed.startGuarded(3);
+    const fixture = newFixture(3);
+    const [one, two, three] = await fixture.startGuarded(3);
     if (!one || !two || !three) throw new Error('three were started');
     const seen: (number | null)[] = [];
     const client = await one.client();
@@ -65,7 +65,7 @@ describe('a node with an armed watchdog', () => {
         }
       }
     })();
-    bed.cut.add(2);
+    fixture.cut.add(2);
     await reached(
       () => stateOf(one, 'node-3') === 'lost',
       () => one.ring.status().membership,
@@ -81,12 +81,12 @@ describe('a node with an armed watchdog', () => {
   });
 
   it('is not reset without quorum if it runs no resources, and treats no peer as fenced', async () => {
-    const bed = newBed(3);
-    const [one, two, three] = await bed.startGuarded(3);
+    const fixture = newFixture(3);
+    const [one, two, three] = await fixture.startGuarded(3);
     if (!one || !two || !three) throw new Error('three were started');
     await (await three.client()).reportOccupied(false);
-    bed.cut.add(0);
-    bed.cut.add(1);
+    fixture.cut.add(0);
+    fixture.cut.add(1);
     await reached(
       () => one.watchdog.firedAtMs !== null && two.watchdog.firedAtMs !== null,
       () => three.ring.status(),
@@ -101,12 +101,12 @@ describe('a node with an armed watchdog', () => {
   });
 
   it('does not count as fenced if self-fencing is disabled', async () => {
-    const bed = newBed(3);
-    const [one, , three] = await bed.startGuarded(3, false);
+    const fixture = newFixture(3);
+    const [one, , three] = await fixture.startGuarded(3, false);
     if (!one || !three) throw new Error('three were started');
     const waitMs = Math.max(...one.ring.status().membership.guards.map(resetWithinMs));
     const dueMs = performance.now() + waitMs + QUICK.suspicionTimeoutMs;
-    bed.cut.add(2);
+    fixture.cut.add(2);
     await reached(
       () => three.watchdog.firedAtMs !== null,
       () => three.ring.status(),
@@ -119,8 +119,8 @@ describe('a node with an armed watchdog', () => {
   });
 
   it('is reset if a vital process is unhealthy', async () => {
-    const bed = newBed(1);
-    const [one] = await bed.startGuarded(1);
+    const fixture = newFixture(1);
+    const [one] = await fixture.startGuarded(1);
     if (!one) throw new Error('one was started');
     const client = await one.client();
     const supervised = await client.supervise({ name: 'manager', intervalMs: 100, recovery: 'report', vital: true });
@@ -135,8 +135,8 @@ describe('a node with an armed watchdog', () => {
 
 describe('self-fencing', () => {
   it('is rejected with a reason in a two-node cluster', async () => {
-    const bed = newBed(2);
-    await expect(bed.start(0, { selfFencing: true })).rejects.toMatchObject({
+    const fixture = newFixture(2);
+    await expect(fixture.start(0, { selfFencing: true })).rejects.toMatchObject({
       code: 'NYX_RING_QUORUM_IMPOSSIBLE',
       message: expect.stringContaining('neither watchdog resets its node'),
     });

@@ -5,25 +5,25 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { afterEach, describe, expect, it } from 'vitest';
-import { RingBed, type RingUnderTest, reached } from './real-rings.ts';
+import { RingFixture, type RingUnderTest, reached } from './real-rings.ts';
 
 const PROGRAM = fileURLToPath(new URL('supervised-program.ts', import.meta.url));
 
-const beds: RingBed[] = [];
+const fixtures: RingFixture[] = [];
 const children: ChildProcess[] = [];
 const lines = (path: string): readonly string[] =>
   existsSync(path) ? readFileSync(path, 'utf8').trimEnd().split('\n') : [];
 const instances = (path: string): readonly string[] => lines(path).filter((line) => line.startsWith('instance'));
 const processIdOf = (line: string | undefined): number => Number(/pid (\d+)/.exec(line ?? '')?.[1]);
 
-function newBed(nodes: number): RingBed {
-  const bed = new RingBed(nodes);
-  beds.push(bed);
-  return bed;
+function newFixture(nodes: number): RingFixture {
+  const fixture = new RingFixture(nodes);
+  fixtures.push(fixture);
+  return fixture;
 }
 
-function run({ ring }: RingUnderTest, bed: RingBed, ...words: string[]): string {
-  const output = join(bed.directory, 'output');
+function run({ ring }: RingUnderTest, fixture: RingFixture, ...words: string[]): string {
+  const output = join(fixture.directory, 'output');
   const [check = 'event', ...rest] = words;
   const child = spawn(process.execPath, [PROGRAM, ring.socketPath, check, output, ...rest], {
     stdio: 'inherit',
@@ -34,9 +34,9 @@ function run({ ring }: RingUnderTest, bed: RingBed, ...words: string[]): string 
 }
 
 afterEach(async () => {
-  for (const bed of beds.splice(0)) {
-    const running = bed.rings.flatMap(({ ring }) => ring.status().supervised.map(({ processId }) => processId));
-    await bed.close();
+  for (const fixture of fixtures.splice(0)) {
+    const running = fixture.rings.flatMap(({ ring }) => ring.status().supervised.map(({ processId }) => processId));
+    await fixture.close();
     for (const processId of running)
       if (processId !== null && processId !== process.pid) process.kill(processId, 'SIGKILL');
   }
@@ -47,9 +47,9 @@ describe('a supervised program', () => {
   it.each(['ping', 'event'])(
     'that stops responding (%s) is terminated and restarted with its environment and state',
     async (check) => {
-      const bed = newBed(1);
-      const one = await bed.start(0);
-      const output = run(one, bed, check);
+      const fixture = newFixture(1);
+      const one = await fixture.start(0);
+      const output = run(one, fixture, check);
       await reached(
         () => instances(output).length === 1,
         () => one.ring.status().supervised,
@@ -70,9 +70,9 @@ describe('a supervised program', () => {
   );
 
   it('is restarted exactly once after a hang and once after a crash', async () => {
-    const bed = newBed(1);
-    const one = await bed.start(0);
-    const output = run(one, bed, 'ping');
+    const fixture = newFixture(1);
+    const one = await fixture.start(0);
+    const output = run(one, fixture, 'ping');
     await reached(
       () => instances(output).length === 1,
       () => one.ring.status().supervised,
@@ -92,15 +92,15 @@ describe('a supervised program', () => {
   });
 
   it('that requires quorum waits for it, and is restarted when quorum is lost', async () => {
-    const bed = newBed(3);
-    const one = await bed.start(0);
-    const output = run(one, bed, 'event', 'while-quorate');
+    const fixture = newFixture(3);
+    const one = await fixture.start(0);
+    const output = run(one, fixture, 'event', 'while-quorate');
     await reached(
       () => one.ring.status().supervised[0]?.phase === 'waiting-for-quorum',
       () => one.ring.status(),
     );
     expect(instances(output)).toEqual([]);
-    const two = await bed.start(1);
+    const two = await fixture.start(1);
     await reached(
       () => instances(output).length === 1,
       () => one.ring.status().supervised,
@@ -115,7 +115,7 @@ describe('a supervised program', () => {
   });
 
   it('that keeps its socket open leaves its groups when it is disconnected, and other clients stay', async () => {
-    const one = await newBed(1).start(0);
+    const one = await newFixture(1).start(0);
     const joined = async (name: string) => {
       const client = await one.client();
       await client.supervise({ name, intervalMs: 0, recovery: 'report' });
@@ -135,7 +135,7 @@ describe('a supervised program', () => {
   it('in another PID namespace can only be reported, because its PID names an unrelated process', async ({ skip }) => {
     const contained = ['--map-root-user', '--pid', '--fork'];
     skip(spawnSync('unshare', [...contained, 'true']).status !== 0);
-    const { ring } = await newBed(1).start(0);
+    const { ring } = await newFixture(1).start(0);
     const unrelated = spawn('sleep', ['infinity']);
     children.push(unrelated);
     const script = `
@@ -151,8 +151,8 @@ describe('a supervised program', () => {
   });
 
   it('cannot be the ring process itself or use a name that is taken', async () => {
-    const bed = newBed(1);
-    const one = await bed.start(0);
+    const fixture = newFixture(1);
+    const one = await fixture.start(0);
     const refused = { code: 'NYX_RING_REQUEST_INVALID' };
     const first = await one.client();
     await expect(first.supervise({ name: 'self', intervalMs: 0, recovery: 'quit' })).rejects.toMatchObject(refused);

@@ -4,10 +4,10 @@ import { goTo } from '../../../tools/lab/clients/console-visitor.ts';
 import { canBrowse, expectAccessibleScenes, pressInPanel, useConsole } from '../support/console-fixture.ts';
 
 describe.skipIf(!canBrowse)('the console on the large cluster', () => {
-  const bed = useConsole('large');
+  const fixture = useConsole('large');
 
   it('loads less than 100 kB of files for the first screen, in Japanese too', async () => {
-    const page = await bed().visitor.enter('nyx-primary', { locale: 'ja' });
+    const page = await fixture().visitor.enter('nyx-primary', { locale: 'ja' });
     await page.locator('.latest .incident').first().waitFor();
     const files = await page.evaluate<[string, number][]>(`document.fonts.ready.then(() => performance.getEntries()
       .filter(({ name, transferSize }) => transferSize && !name.includes('/api/'))
@@ -20,7 +20,7 @@ describe.skipIf(!canBrowse)('the console on the large cluster', () => {
   });
 
   it('shows the details of a group, and the objections of the manager before an action', async () => {
-    const page = await bed().visitor.enter('nyx-primary');
+    const page = await fixture().visitor.enter('nyx-primary');
     const panel = page.getByRole('complementary');
     await goTo(page, '#/cluster/resource/mail-gateway');
     for (const text of ['192.168.2.205', 'locate mail-gateway prefer nyx-4', 'start of mail-spam-filter'])
@@ -37,7 +37,7 @@ describe.skipIf(!canBrowse)('the console on the large cluster', () => {
   });
 
   it('shows a link that is down between two other nodes on both of their cards', async () => {
-    const { session, visitor } = bed();
+    const { session, visitor } = fixture();
     const page = await visitor.enter('nyx-primary');
     const fault = { node: 'nyx-3', peer: 'nyx-4', networks: ['link-1'], percent: 100, oneWay: false } as const;
     await session.lab.request({ command: 'fault', ...fault });
@@ -48,7 +48,7 @@ describe.skipIf(!canBrowse)('the console on the large cluster', () => {
   });
 
   it('finds where a service runs, and turns green while its only problem is acknowledged', async () => {
-    const page = await bed().visitor.enter('nyx-primary', { viewport: { width: 390, height: 664 } });
+    const page = await fixture().visitor.enter('nyx-primary', { viewport: { width: 390, height: 664 } });
     await page.locator('.service').first().getByText('license-server').waitFor();
     expect(await page.evaluate('document.documentElement.scrollWidth - innerWidth')).toBe(0);
     await page.getByRole('searchbox').fill('192.168.2.205');
@@ -79,7 +79,7 @@ describe.skipIf(!canBrowse)('the console on the large cluster', () => {
   });
 
   it('adds an address to the middle of a group with a form, on a phone in Japanese, and removes it', async () => {
-    const { session, visitor } = bed();
+    const { session, visitor } = fixture();
     const configured = async () => (await session.lab.api('nyx-primary').configuration()).document;
     const before = await configured();
     const page = await visitor.enter('nyx-primary', { locale: 'ja', viewport: { width: 390, height: 664 } });
@@ -109,6 +109,6 @@ describe.skipIf(!canBrowse)('the console on the large cluster', () => {
   });
 
   it('is accessible on every screen: on a phone', async () => {
-    await expectAccessibleScenes(bed().visitor, { viewport: { width: 390, height: 844 } });
+    await expectAccessibleScenes(fixture().visitor, { viewport: { width: 390, height: 844 } });
   });
 });

@@ -7,10 +7,10 @@ import { canBrowse, confirmDialog, expectAccessibleScenes, useConsole } from '..
 import { DEADLINE_MS, outputOf } from '../support/lab-fixture.ts';
 
 describe.skipIf(!canBrowse)('the console on the reference cluster', () => {
-  const bed = useConsole('reference');
+  const fixture = useConsole('reference');
 
   it('is not green while the service is stopped above its running volume, and offers the start first', async () => {
-    const { session, visitor } = bed();
+    const { session, visitor } = fixture();
     const viewport = { width: 390, height: 664 };
     const page = await visitor.enter('nyx-primary', { viewport });
     await session.nyxctl('nyx-primary', 'stop', 'nyx-service');
@@ -23,7 +23,7 @@ describe.skipIf(!canBrowse)('the console on the reference cluster', () => {
   });
 
   it('simulates a failover of the promoted role, and no interruption for the idle node', async () => {
-    const { session, visitor } = bed();
+    const { session, visitor } = fixture();
     const active = await session.activeNode();
     const idle = session.nodes.find((node) => node !== active) ?? '';
     const page = await visitor.enter(active);
@@ -40,7 +40,7 @@ describe.skipIf(!canBrowse)('the console on the reference cluster', () => {
   });
 
   it('fits long names and a DRBD resynchronization on every screen size', async () => {
-    const { session, visitor } = bed();
+    const { session, visitor } = fixture();
     const page = await visitor.enter('nyx-primary');
     // The lab has no DRBD, so the page gets an altered status and no updates.
     const replica = { resource: 'nyx-data', disk: 'Inconsistent', connection: 'SyncTarget', donePercent: 42.5 };
@@ -59,7 +59,7 @@ describe.skipIf(!canBrowse)('the console on the reference cluster', () => {
   });
 
   it('keeps the role of an instance that cannot be checked, and leaves the other instance green', async () => {
-    const { session, visitor } = bed();
+    const { session, visitor } = fixture();
     const active = await session.activeNode();
     const page = await visitor.enter(active);
     await session.nyxctl(active, 'maintenance', 'on', active);
@@ -72,7 +72,7 @@ describe.skipIf(!canBrowse)('the console on the reference cluster', () => {
   });
 
   it('shows the status, explanations and history in Japanese after a switch, and stores only English', async () => {
-    const { session, visitor } = bed();
+    const { session, visitor } = fixture();
     const page = await visitor.enter('nyx-primary');
     await goTo(page, '#/cluster/resource/nyx-service');
     await page
@@ -105,7 +105,7 @@ describe.skipIf(!canBrowse)('the console on the reference cluster', () => {
   });
 
   it('stores the password of a fence device as a secret on all nodes, and keeps a concurrent change', async () => {
-    const { session, visitor } = bed();
+    const { session, visitor } = fixture();
     const [node, password] = ['nyx-primary', " it's hidden "];
     const { version } = await session.lab.api(node).configuration();
     const page = await visitor.enter(node);
@@ -137,7 +137,7 @@ describe.skipIf(!canBrowse)('the console on the reference cluster', () => {
   });
 
   it('is accessible on every screen: dark, in Japanese', async () => {
-    await expectAccessibleScenes(bed().visitor, {
+    await expectAccessibleScenes(fixture().visitor, {
       colorScheme: 'dark',
       locale: 'ja',
       viewport: { width: 1366, height: 768 },
@@ -145,7 +145,7 @@ describe.skipIf(!canBrowse)('the console on the reference cluster', () => {
   });
 
   it('lists a failed link while it is down, and finds it in the history afterward', async () => {
-    const { session, visitor } = bed();
+    const { session, visitor } = fixture();
     const page = await visitor.enter('nyx-secondary');
     const fault = { node: 'nyx-secondary', peer: null, networks: ['link-1'], percent: 100, oneWay: false } as const;
     await session.lab.request({ command: 'fault', ...fault });
@@ -161,7 +161,7 @@ describe.skipIf(!canBrowse)('the console on the reference cluster', () => {
   });
 
   it('shows the same verdict as nyxctl status --check, and says "running" only if the client is served', async () => {
-    const { session, visitor } = bed();
+    const { session, visitor } = fixture();
     const { lab } = session;
     const node = await session.activeNode();
     const [api, page] = [lab.api(node), await visitor.enter(node)];

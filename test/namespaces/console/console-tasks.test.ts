@@ -30,15 +30,15 @@ async function submit(page: Page, fields: Readonly<Record<string, string>> = {},
 }
 
 describe.skipIf(!canBrowse)('the tasks of the console', { timeout: 4 * DEADLINE_MS }, () => {
-  const bed = useConsole('simple');
-  const api = () => bed().session.lab.api(PRIMARY);
+  const fixture = useConsole('simple');
+  const api = () => fixture().session.lab.api(PRIMARY);
   beforeAll(async () => {
     for (const role of ROLES) await api().putUser(role, PASSWORD, role);
   });
 
   const passwords = new Map<string, string>();
   async function enter(name: string, place = '', host = PRIMARY): Promise<Page> {
-    const { visitor } = bed();
+    const { visitor } = fixture();
     const page = await visitor.open(await visitor.browse({ reducedMotion: 'reduce' }), host, place);
     await page.getByLabel('Name').fill(name);
     await page.getByLabel('Password').fill(passwords.get(name) ?? PASSWORD);
@@ -101,7 +101,7 @@ describe.skipIf(!canBrowse)('the tasks of the console', { timeout: 4 * DEADLINE_
 
     const revocation = rowOf(page, 'Audit trail', 'revokeToken');
     await revocation.getByText('prometheus').waitFor();
-    expect(await bed().visitor.barriersOf(page)).toEqual([]);
+    expect(await fixture().visitor.barriersOf(page)).toEqual([]);
     await page.locator('.audit').getByLabel('User').fill('bob');
     await page.keyboard.press('Enter');
     await rowOf(page, 'Audit trail', 'None.').waitFor();
@@ -115,7 +115,7 @@ describe.skipIf(!canBrowse)('the tasks of the console', { timeout: 4 * DEADLINE_
     const own = await enter('leaver', '#/admin');
     await press(own, 'Add user');
     await submit(own, { Name: 'spare', Role: 'administrator', ...twice(PASSWORD) });
-    await bed().session.nyxctl(PRIMARY, 'token', 'create', 'deploy', '--user', 'leaver');
+    await fixture().session.nyxctl(PRIMARY, 'token', 'create', 'deploy', '--user', 'leaver');
     await own.locator('.own summary').press('Enter');
     await press(own, 'Change password');
     await submit(own, { Current: PASSWORD, ...twice('another password') }, 'stay valid: deploy');
@@ -124,7 +124,7 @@ describe.skipIf(!canBrowse)('the tasks of the console', { timeout: 4 * DEADLINE_
     // The lab's fence agent has no password, so its socket stands in.
     await api().setSecret('bmc', `/${POWER_SOCKET}`);
     const edit = `nyxctl config show | sed 's|${POWER_SOCKET}|{ secret: bmc }|' | nyxctl config apply -`;
-    await outputOf(bed().session, PRIMARY, 'sh', '-c', edit);
+    await outputOf(fixture().session, PRIMARY, 'sh', '-c', edit);
     const page = await enter('administrator', '#/admin');
     await rowOf(page, 'Users', 'created by leaver').waitFor();
     for (const [row, button, fields, advice] of [
@@ -145,7 +145,8 @@ describe.skipIf(!canBrowse)('the tasks of the console', { timeout: 4 * DEADLINE_
     const row = rowOf(page, 'Secrets', 'spare-bmc');
     await press(row, 'Set value');
     await submit(page, { Value: SECRET });
-    const stored = async () => (await bed().session.lab.exec(SECONDARY, ['cat', '/etc/nyx/secrets/spare-bmc'])).stdout;
+    const stored = async () =>
+      (await fixture().session.lab.exec(SECONDARY, ['cat', '/etc/nyx/secrets/spare-bmc'])).stdout;
     await expect.poll(stored).toContain(SECRET);
 
     await press(page, 'Download report');
@@ -159,11 +160,11 @@ describe.skipIf(!canBrowse)('the tasks of the console', { timeout: 4 * DEADLINE_
     await press(row, 'Delete');
     await submit(page);
     await row.waitFor({ state: 'detached' });
-    expect(bed().visitor.complaints).toEqual([]);
+    expect(fixture().visitor.complaints).toEqual([]);
   });
 
   it('an operator restarts a resource, and is warned before a stop removes the address of the page', async () => {
-    const { session } = bed();
+    const { session } = fixture();
     const page = await enter('operator', '', FLOATING);
     const active = await session.activeNode();
     const pid = async () => (await session.lab.exec(active, ['pgrep', '-o', '-x', 'nginx'])).stdout;
@@ -192,7 +193,7 @@ describe.skipIf(!canBrowse)('the tasks of the console', { timeout: 4 * DEADLINE_
   });
 
   it('only an administrator powers a fenced node on', async () => {
-    const { lab } = bed().session;
+    const { lab } = fixture().session;
     await api().fence(SECONDARY, SECONDARY, WAIT);
     for (const role of ['viewer', 'operator']) {
       const page = await enter(role, `#/cluster/node/${SECONDARY}`);
@@ -205,6 +206,6 @@ describe.skipIf(!canBrowse)('the tasks of the console', { timeout: 4 * DEADLINE_
     await press(page.locator('main'), 'Power on');
     await submit(page);
     expect(await lab.machine(SECONDARY)).toMatchObject({ power: 'on' });
-    await untilWhole(bed().session);
+    await untilWhole(fixture().session);
   });
 });

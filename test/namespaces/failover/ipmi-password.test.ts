@@ -5,45 +5,47 @@ import { existsSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import type { FenceAction } from '../../../packages/agents/src/index.ts';
-import { AgentBed, until } from '../../../packages/agents/test/agent-bed.ts';
+import { AgentFixture, until } from '../../../packages/agents/test/agent-fixture.ts';
 import { SimulatedBmc } from '../../../tools/lab/servers/bmc.ts';
 
 const AGENT = '/usr/sbin/fence_ipmilan';
 const PASSWORD = "-Zq81$x'*";
 
 async function startBmc() {
-  const bed = new AgentBed();
+  const fixture = new AgentFixture();
   let state = 'ON';
   const control = createServer(({ url }, response) => {
     if (url?.endsWith('/off')) state = 'OFF';
     response.end(state);
-  }).listen(bed.path('power'));
+  }).listen(fixture.path('power'));
   const probe = createSocket('udp4').bind(0, '127.0.0.1');
   await once(probe, 'listening');
   const { address, port } = probe.address();
   await once(probe.close(), 'close');
-  const power = `--unix-socket ${bed.path('power')} http://power/host`;
+  const power = `--unix-socket ${fixture.path('power')} http://power/host`;
   const account = { user: 'nyx', password: PASSWORD };
-  const bmc = new SimulatedBmc({ name: 'host', address, port, power, directory: bed.path('bmc'), ...account });
+  const bmc = new SimulatedBmc({ name: 'host', address, port, power, directory: fixture.path('bmc'), ...account });
   onTestFinished(async () => {
     bmc.close();
     control.close();
-    await bed.close();
+    await fixture.close();
   });
   const bound = new RegExp(`0100007F:0*${port.toString(16)} `, 'i');
   await until('the BMC listens', () => bound.test(readFileSync('/proc/net/udp', 'latin1')));
-  const { fencing } = bed.agents();
+  const { fencing } = fixture.agents();
   const common = { ip: address, ipport: `${port}`, username: 'nyx', lanplus: '1', cipher: '3', power_wait: '0' };
   const run = (agent: string, action: FenceAction, parameters: Record<string, string>) =>
-    fencing.execute(bed.fenceRequest(agent, action, { parameters: { ...common, ...parameters }, timeoutMs: 90_000 }));
+    fencing.execute(
+      fixture.fenceRequest(agent, action, { parameters: { ...common, ...parameters }, timeoutMs: 90_000 }),
+    );
   /** Installs the real agent, with a spy in front of `ipmitool`. Both record what they are given in the file `seen`. */
   const observe = (agent: string, prefix = ''): string => {
-    const spy = bed.program('ipmitool', `echo "$*" >>${bed.path('seen')}; exec /usr/bin/ipmitool "$@"`);
-    const real = bed.program(agent, readFileSync(AGENT, 'utf8').replace('/usr/bin/ipmitool', spy));
-    bed.fenceAgent(agent, `tee -a ${bed.path('seen')} | ${prefix} ${real}`);
+    const spy = fixture.program('ipmitool', `echo "$*" >>${fixture.path('seen')}; exec /usr/bin/ipmitool "$@"`);
+    const real = fixture.program(agent, readFileSync(AGENT, 'utf8').replace('/usr/bin/ipmitool', spy));
+    fixture.fenceAgent(agent, `tee -a ${fixture.path('seen')} | ${prefix} ${real}`);
     return spy;
   };
-  return { run, observe, seen: () => bed.read('seen'), state: () => state };
+  return { run, observe, seen: () => fixture.read('seen'), state: () => state };
 }
 
 describe.runIf([AGENT, '/usr/bin/ipmitool', '/usr/bin/ipmi_sim'].every(existsSync))('an IPMI fence agent', () => {

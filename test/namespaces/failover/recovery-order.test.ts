@@ -7,7 +7,7 @@ import { nyxFrom } from '../../../tools/compare/nyx.ts';
 import { labelOf, runsAfterSetup } from '../../../tools/compare/operation-runs.ts';
 import { SCENARIOS, type ScenarioName } from '../../../tools/compare/scenarios.ts';
 import { A, B } from '../../../tools/compare/shape.ts';
-import { TestBed } from '../../../tools/compare/test-bed.ts';
+import { Testbed } from '../../../tools/compare/testbed.ts';
 import { LabDirectory } from '../../../tools/lab/lab-directory.ts';
 import { DEADLINE_MS, saveLogsOfFailedLab } from '../support/lab-fixture.ts';
 import { canMakeNodes } from '../support/permission.ts';
@@ -16,16 +16,16 @@ const on = (node: string, ...operations: readonly string[]) => operations.map((e
 
 describe.skipIf(!canMakeNodes)('recovery on real nodes', { timeout: 5 * DEADLINE_MS }, () => {
   const parent = mkdtempSync(join(tmpdir(), 'nyx-recovery-test-'));
-  const bed = new TestBed(new LabDirectory(join(parent, 'lab')), nyxFrom(inject('installed')));
+  const testbed = new Testbed(new LabDirectory(join(parent, 'lab')), nyxFrom(inject('installed')));
   afterAll(async () => {
-    await bed.end();
+    await testbed.end();
     rmSync(parent, { recursive: true, force: true });
   });
   saveLogsOfFailedLab(parent);
 
   /** Runs a scenario, has the history checker judge it, and returns the operations that it caused. */
   async function operationsIn(name: ScenarioName): Promise<readonly string[]> {
-    const { entries, error } = await bed.run(SCENARIOS[name]);
+    const { entries, error } = await testbed.run(SCENARIOS[name]);
     expect(error).toBeNull();
     expect(checkHistory(entries)).toEqual([]);
     return runsAfterSetup(entries).map((run) => `${labelOf(run)} ${run.resource} on ${run.node}`);

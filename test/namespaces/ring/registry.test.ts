@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import type { Registry, RegistryType, RegistryValue } from '@nyx/membership/client';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { RingBed } from '../../../packages/membership/test/real-rings.ts';
+import { RingFixture } from '../../../packages/membership/test/real-rings.ts';
 import { findProgram } from '../../../tools/lab/packages.ts';
 import { pageAt } from '../../documentation/command-lines.ts';
 import { canMakeNodes } from '../support/permission.ts';
@@ -95,10 +95,10 @@ async function perform(registry: Registry, step: Step): Promise<string> {
 }
 
 describe.skipIf(!canRunCorosync)('the registry and corosync-cmapctl', () => {
-  let bed: RingBed;
+  let fixture: RingFixture;
   let corosync: readonly string[];
   beforeAll(async () => {
-    bed = new RingBed(1);
+    fixture = new RingFixture(1);
     const words = [
       '--net',
       '--mount',
@@ -115,10 +115,10 @@ describe.skipIf(!canRunCorosync)('the registry and corosync-cmapctl', () => {
     const { stdout } = await promisify(execFile)('unshare', words, { timeout: 110_000, killSignal: 'SIGKILL' });
     corosync = stdout.split('===\n');
   });
-  afterAll(() => bed.close());
+  afterAll(() => fixture.close());
 
   it('give the same results, rejections and notifications', async () => {
-    const { registry } = await (await bed.start(0)).client();
+    const { registry } = await (await fixture.start(0)).client();
     const watch = await registry.watch('app.');
     let results = '';
     for (const step of STEPS) results += await perform(registry, step).catch(() => `${step[0]} ${step[1]} failed\n`);

@@ -19,7 +19,7 @@ const SETTINGS = isFullMatrix
   : { timeout: '8s', watchdog: { timeout: '15s' } };
 const WITH_DEVICES = clusterConfiguration({ nodes: 2, fencingTakesSeconds: 0 });
 
-export class WitnessBed {
+export class WitnessFixture {
   readonly session: ClusterSession;
   readonly witness: LabWitness;
 
@@ -139,11 +139,11 @@ export class WitnessBed {
 }
 
 /** Starts a cluster with fence devices, and a witness that it does not use yet, for the enclosing `describe`. */
-export function useWitnessBed(product: StoreProduct): () => WitnessBed {
-  let bed: WitnessBed;
+export function useWitnessFixture(product: StoreProduct): () => WitnessFixture {
+  let fixture: WitnessFixture;
   useCluster({}, async (session) => {
-    bed = new WitnessBed(session, await LabWitness.begin(session.lab, product));
+    fixture = new WitnessFixture(session, await LabWitness.begin(session.lab, product));
     await session.untilServing();
   });
-  return () => bed;
+  return () => fixture;
 }

@@ -29,6 +29,7 @@ const RETIRED_TERMS: Terms = [
   ['dut(?:y|ies)', 'handler or reconciler'],
   ['askers?', 'principal or requester'],
   ['advisors?', 'query worker'],
+  ['beds?', 'fixture, or testbed for the hosts of a benchmark'],
   ['seats?', 'connection slot'],
   ['stor(?:y|ies)', 'incident or timeline'],
   ['whoever|somebody|a person|the word of', 'the operator, the node or whichever noun is meant'],

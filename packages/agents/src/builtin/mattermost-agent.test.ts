@@ -1,7 +1,7 @@
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { AgentBed } from '../../test/agent-bed.ts';
+import { AgentFixture } from '../../test/agent-fixture.ts';
 import type { AgentExecutor, OperationResult } from '../index.ts';
 
 interface Receiver {
@@ -10,7 +10,7 @@ interface Receiver {
   readonly server: Server;
 }
 
-let bed: AgentBed;
+let fixture: AgentFixture;
 let receiver: Receiver;
 let executor: AgentExecutor;
 
@@ -38,18 +38,18 @@ function closeReceiver({ server }: Receiver): Promise<unknown> {
 }
 
 beforeEach(async () => {
-  bed = new AgentBed();
+  fixture = new AgentFixture();
   receiver = await openReceiver();
-  executor = bed.agents().executor;
+  executor = fixture.agents().executor;
 });
 afterEach(async () => {
-  await bed.close();
+  await fixture.close();
   await closeReceiver(receiver);
 });
 
 const run = (action: string, parameters: Record<string, string> = {}, timeoutMs = 20_000): Promise<OperationResult> =>
   executor.execute({
-    ...bed.request('x', action, { resource: 'res_mattermost', timeoutMs }),
+    ...fixture.request('x', action, { resource: 'res_mattermost', timeoutMs }),
     agent: 'ocf:nyx:Mattermost',
     parameters: { webhook: receiver.url, ...parameters },
     secretParameters: ['webhook'],
@@ -69,7 +69,7 @@ test('a probe on a fresh node returns 7, start posts once and is idempotent, and
 test('a retry posts only until a message has been delivered, and an ordinary start posts again', async () => {
   const attempt = async (webhook: string): Promise<number> => {
     const { exitCode } = await executor.execute({
-      ...bed.request('x', 'start', { resource: 'res_mattermost', meta: { 'retry-attempt': 'true' } }),
+      ...fixture.request('x', 'start', { resource: 'res_mattermost', meta: { 'retry-attempt': 'true' } }),
       agent: 'ocf:nyx:Mattermost',
       parameters: { webhook, undelivered: 'fail' },
     });
@@ -121,7 +121,11 @@ test('gives up on an unresponsive server before the start times out', async () =
 test('a canceled start leaves the resource stopped', async () => {
   await closeReceiver(receiver);
   receiver = await openReceiver(0);
-  const request = { ...bed.request('x', 'start'), agent: 'ocf:nyx:Mattermost', parameters: { webhook: receiver.url } };
+  const request = {
+    ...fixture.request('x', 'start'),
+    agent: 'ocf:nyx:Mattermost',
+    parameters: { webhook: receiver.url },
+  };
   const running = executor.execute(request);
   expect(executor.cancel(request.operationId)).toBe(true);
   expect(await running).toMatchObject({ status: 'cancelled' });

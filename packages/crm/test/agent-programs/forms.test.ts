@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { FEATURE_SET } from '../../../agents/src/core/ocf-environment.ts';
 import { document, GROUP } from '../core/two-nodes.ts';
 import { reached } from '../io/managers-on-rings.ts';
-import { ProgramBed } from './program-bed.ts';
+import { ProgramFixture } from './program-fixture.ts';
 
 /** A shell command to run on alpha, its expected output, and its exit code if that is not 0. */
 type Step = readonly [line: string, stdout: string | RegExp, exitCode?: number];
@@ -196,24 +196,25 @@ const CALLS: Readonly<Record<string, readonly Step[]>> = {
 };
 
 describe('Pacemaker commands used by agents', () => {
-  const bed = new ProgramBed(['alpha', 'beta'], document());
+  const fixture = new ProgramFixture(['alpha', 'beta'], document());
 
   beforeAll(async () => {
-    await Promise.all([bed.boot('alpha'), bed.boot('beta')]);
+    await Promise.all([fixture.boot('alpha'), fixture.boot('beta')]);
     await reached(
-      () => bed.manager('alpha').status().settled && GROUP.every((each) => bed.placesOf(each).join() === 'alpha'),
-      () => bed.describe(),
+      () =>
+        fixture.manager('alpha').status().settled && GROUP.every((each) => fixture.placesOf(each).join() === 'alpha'),
+      () => fixture.describe(),
     );
-    bed.layOut();
-    await bed.loadQueryWorker('alpha');
-    await bed.listen('alpha');
+    fixture.layOut();
+    await fixture.loadQueryWorker('alpha');
+    await fixture.listen('alpha');
   }, 60_000);
 
-  afterAll(() => bed.close());
+  afterAll(() => fixture.close());
 
   it.each(Object.entries(CALLS))('%s', async (_, steps) => {
     for (const [line, stdout, exitCode = 0] of steps) {
-      const called = await bed.run('alpha', line, { DRBD_ATTRIBUTES });
+      const called = await fixture.run('alpha', line, { DRBD_ATTRIBUTES });
       const told = `${line}\n${called.stderr}`;
       expect(called.exitCode, told).toBe(exitCode);
       if (typeof stdout === 'string') expect(called.stdout, told).toBe(stdout);
@@ -223,12 +224,12 @@ describe('Pacemaker commands used by agents', () => {
   });
 
   it('accepts an attribute name that is also a JavaScript object property', async () => {
-    const { exitCode } = await bed.run('alpha', 'crm_attribute -n constructor -v 5 -l reboot');
+    const { exitCode } = await fixture.run('alpha', 'crm_attribute -n constructor -v 5 -l reboot');
     expect(exitCode).toBe(0);
   });
 
   it('reports the same feature set that agents get in their environment', async () => {
-    const { stdout } = await bed.run('alpha', 'cibadmin --query | head -n 1');
+    const { stdout } = await fixture.run('alpha', 'cibadmin --query | head -n 1');
     expect(stdout).toContain(`crm_feature_set="${FEATURE_SET}"`);
   });
 
@@ -248,7 +249,7 @@ describe('Pacemaker commands used by agents', () => {
     ['stonith_admin --list-installed', '--list-installed'],
     ["stonith_admin --history '*'", 'nyxctl events'],
   ])('rejects an unsupported call and names the problem: %s', async (line, words) => {
-    const { exitCode, stderr } = await bed.run('alpha', line);
+    const { exitCode, stderr } = await fixture.run('alpha', line);
     expect([exitCode, stderr]).toEqual([64, expect.stringContaining(words)]);
   });
 });

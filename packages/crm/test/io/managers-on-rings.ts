@@ -137,7 +137,7 @@ export interface NodeUnderTest {
 }
 
 /** A two-node test cluster. `close` stops it and deletes its files. */
-export class ManagerBed {
+export class ManagerFixture {
   readonly directory = mkdtempSync(join(tmpdir(), 'nyx-managers-'));
   readonly nodes = new Map<string, NodeUnderTest>();
   readonly alerts: AlertDelivery[] = [];

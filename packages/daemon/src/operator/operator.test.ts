@@ -32,10 +32,10 @@ interface Member {
 
 const directory = mkdtempSync(join(tmpdir(), 'nyx-operator-'));
 const members: Member[] = [];
-let bed = 0;
+let fixture = 0;
 
 const address = (index: number, link: number): string =>
-  `127.${1 + (process.pid % 200)}.${200 + 8 * bed + link}.${index + 1}`;
+  `127.${1 + (process.pid % 200)}.${200 + 8 * fixture + link}.${index + 1}`;
 
 function settingsOf(index: number, links: readonly number[], keyFile: string): LocalSettings {
   const nodes = Array.from({ length: COUNT }, (_, each) => ({
@@ -64,8 +64,8 @@ function settingsOf(index: number, links: readonly number[], keyFile: string): L
 }
 
 async function startMember(index: number): Promise<Member> {
-  const at = join(directory, `${bed}-${index}`);
-  const keyFile = join(directory, `${bed}-${index}.key`);
+  const at = join(directory, `${fixture}-${index}`);
+  const keyFile = join(directory, `${fixture}-${index}.key`);
   const settings = settingsOf(index, [0, 1], keyFile);
   const files = { settings, keys: await readKeyFile(keyFile) };
   const operator = new Operator({ files, read: async () => member.files, log: silentLog });
@@ -92,11 +92,11 @@ async function startMember(index: number): Promise<Member> {
 }
 
 async function startAll(): Promise<void> {
-  bed += 1;
-  const first = join(directory, `${bed}-0.key`);
+  fixture += 1;
+  const first = join(directory, `${fixture}-0.key`);
   await replaceKeyFile(first, [generateKey()]);
   for (let index = 1; index < COUNT; index += 1) {
-    copyFileSync(first, join(directory, `${bed}-${index}.key`));
+    copyFileSync(first, join(directory, `${fixture}-${index}.key`));
   }
   for (let index = 0; index < COUNT; index += 1) await startMember(index);
   const takePart = (): number =>
@@ -150,7 +150,7 @@ afterEach(async () => {
     client.close();
     await ring.close();
   }
-  if (bed >= 3) rmSync(directory, { recursive: true, force: true });
+  if (fixture >= 3) rmSync(directory, { recursive: true, force: true });
 });
 
 test('rotates the key on all nodes without losing a message or forming a new ring', async () => {

@@ -14,7 +14,7 @@ const NAMES = new Map([
 ]);
 
 /** Simulates three nodes that receive messages in one agreed order. Each node has its own key list. */
-class Bed {
+class Fixture {
   readonly nodes = new Map([...NAMES.keys()].map((id) => [id, new RotationCore(id, NAMES)]));
   readonly keys = new Map([...NAMES.keys()].map((id) => [id, ['old']]));
   readonly answers: (string | null)[] = [];
@@ -91,92 +91,92 @@ class Bed {
 
 describe('key rotation', () => {
   it('leaves only the new key on every node, and any two nodes share a key throughout', () => {
-    const bed = new Bed();
+    const fixture = new Fixture();
     let isShared = true;
-    bed.onKeys = () => {
-      isShared &&= bed.understandEachOther;
+    fixture.onKeys = () => {
+      isShared &&= fixture.understandEachOther;
     };
-    bed.ask(2);
-    bed.deliver();
-    expect(bed.answers).toEqual([null]);
-    expect([...bed.keys.values()]).toEqual([['new'], ['new'], ['new']]);
+    fixture.ask(2);
+    fixture.deliver();
+    expect(fixture.answers).toEqual([null]);
+    expect([...fixture.keys.values()]).toEqual([['new'], ['new'], ['new']]);
     expect(isShared).toBe(true);
-    bed.fresh = 'newer';
-    bed.ask(1, 'again');
-    bed.deliver();
-    expect(bed.answers).toEqual([null, null]);
+    fixture.fresh = 'newer';
+    fixture.ask(1, 'again');
+    fixture.deliver();
+    expect(fixture.answers).toEqual([null, null]);
   });
 
   it('is rejected while a node is offline', () => {
-    const bed = new Bed([1, 2]);
-    bed.ask(1);
-    expect(bed.answers).toEqual([expect.stringContaining('three cannot take part')]);
-    expect(bed.order).toEqual([]);
+    const fixture = new Fixture([1, 2]);
+    fixture.ask(1);
+    expect(fixture.answers).toEqual([expect.stringContaining('three cannot take part')]);
+    expect(fixture.order).toEqual([]);
   });
 
   it('runs only once if two nodes start it at the same time', () => {
-    const bed = new Bed();
-    bed.ask(1, 'first');
-    bed.ask(3, 'second');
-    bed.deliver();
-    expect(bed.answers).toEqual([expect.stringContaining('another node'), null]);
-    expect([...bed.keys.values()]).toEqual([['new'], ['new'], ['new']]);
+    const fixture = new Fixture();
+    fixture.ask(1, 'first');
+    fixture.ask(3, 'second');
+    fixture.deliver();
+    expect(fixture.answers).toEqual([expect.stringContaining('another node'), null]);
+    expect([...fixture.keys.values()]).toEqual([['new'], ['new'], ['new']]);
   });
 
   it.each(['hold', 'use', 'drop'])('keeps a shared key and can be retried if step %s fails on a node', (step) => {
-    const bed = new Bed();
-    bed.broken = { node: 3, step };
-    bed.ask(1);
-    bed.deliver();
-    expect(bed.answers).toEqual([expect.stringContaining('the disk is full')]);
-    expect(bed.understandEachOther).toBe(true);
-    bed.broken = null;
-    bed.fresh = 'newer';
-    bed.ask(2, 'again');
-    bed.deliver();
-    expect(bed.answers.at(-1)).toBeNull();
-    expect([...bed.keys.values()]).toEqual([['newer'], ['newer'], ['newer']]);
+    const fixture = new Fixture();
+    fixture.broken = { node: 3, step };
+    fixture.ask(1);
+    fixture.deliver();
+    expect(fixture.answers).toEqual([expect.stringContaining('the disk is full')]);
+    expect(fixture.understandEachOther).toBe(true);
+    fixture.broken = null;
+    fixture.fresh = 'newer';
+    fixture.ask(2, 'again');
+    fixture.deliver();
+    expect(fixture.answers.at(-1)).toBeNull();
+    expect([...fixture.keys.values()]).toEqual([['newer'], ['newer'], ['newer']]);
   });
 
   it('keeps the key files small, and every first key on all nodes, however often it fails', () => {
-    const bed = new Bed();
-    bed.onKeys = () => {
-      const lists = [...bed.keys.values()];
+    const fixture = new Fixture();
+    fixture.onKeys = () => {
+      const lists = [...fixture.keys.values()];
       for (const list of lists) expect(list.length).toBeLessThanOrEqual(NAMES.size + 1);
       for (const [first = ''] of lists) for (const list of lists) expect(list).toContain(first);
     };
     for (let attempt = 0; attempt < 60; attempt += 1) {
       const step = attempt < 20 ? 'hold' : (['use', 'use', 'hold', 'use', 'drop'][attempt % 5] ?? '');
-      bed.broken = { node: 1 + (attempt % 3), step };
-      bed.fresh = `key ${attempt}`;
-      bed.ask(1 + (attempt % 2), `attempt ${attempt}`);
-      bed.deliver();
-      expect(bed.answers.at(-1)).toContain('the disk is full');
+      fixture.broken = { node: 1 + (attempt % 3), step };
+      fixture.fresh = `key ${attempt}`;
+      fixture.ask(1 + (attempt % 2), `attempt ${attempt}`);
+      fixture.deliver();
+      expect(fixture.answers.at(-1)).toContain('the disk is full');
     }
   });
 
   it('keeps a shared key if a node leaves after any message', () => {
     for (let count = 0; count < 16; count += 1) {
       for (const gone of [1, 3]) {
-        const bed = new Bed();
-        bed.ask(1);
-        bed.deliver(count);
+        const fixture = new Fixture();
+        fixture.ask(1);
+        fixture.deliver(count);
         const rest = [1, 2, 3].filter((id) => id !== gone);
-        bed.nodes.delete(gone);
-        bed.order.splice(0, bed.order.length, ...bed.order.filter(({ node }) => node !== gone));
-        for (const id of rest) bed.give(id, { type: 'members', nodes: rest });
-        bed.deliver();
-        expect(bed.understandEachOther).toBe(true);
+        fixture.nodes.delete(gone);
+        fixture.order.splice(0, fixture.order.length, ...fixture.order.filter(({ node }) => node !== gone));
+        for (const id of rest) fixture.give(id, { type: 'members', nodes: rest });
+        fixture.deliver();
+        expect(fixture.understandEachOther).toBe(true);
       }
     }
   });
 
   it('names the unresponsive nodes on timeout', () => {
-    const bed = new Bed();
-    bed.nodes.delete(3);
-    bed.ask(1);
-    bed.deliver();
-    bed.give(1, { type: 'timeout' });
-    expect(bed.answers).toEqual([expect.stringContaining('missing: three')]);
+    const fixture = new Fixture();
+    fixture.nodes.delete(3);
+    fixture.ask(1);
+    fixture.deliver();
+    fixture.give(1, { type: 'timeout' });
+    expect(fixture.answers).toEqual([expect.stringContaining('missing: three')]);
   });
 });

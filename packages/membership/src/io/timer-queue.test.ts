@@ -35,13 +35,13 @@ async function passTimers(): Promise<void> {
 
 /** Runs the event loop, receiving `perTurn` datagrams per iteration, until a timer fires or `turnsMax` is reached. */
 async function turns(
-  bed: ReturnType<typeof newQueue>,
+  fixture: ReturnType<typeof newQueue>,
   perTurn: (turnsDone: number) => number,
   turnsMax: number,
 ): Promise<number> {
   let done = 0;
-  while (bed.fired.length === 0 && done < turnsMax) {
-    bed.taken.count += perTurn(done);
+  while (fixture.fired.length === 0 && done < turnsMax) {
+    fixture.taken.count += perTurn(done);
     done += 1;
     await turn();
   }
@@ -50,58 +50,58 @@ async function turns(
 
 describe('the timer queue', () => {
   it('fires each timer once in deadline order, honoring cancellation and rescheduling', async () => {
-    const bed = newQueue();
-    bed.queue.set('c', 3);
-    bed.queue.set('a', 1);
-    bed.queue.set('b', 2);
-    bed.queue.set('canceled', 1);
-    bed.queue.set('canceled', null);
-    bed.queue.set('a', 2.5);
-    bed.clock.atMs = 3;
+    const fixture = newQueue();
+    fixture.queue.set('c', 3);
+    fixture.queue.set('a', 1);
+    fixture.queue.set('b', 2);
+    fixture.queue.set('canceled', 1);
+    fixture.queue.set('canceled', null);
+    fixture.queue.set('a', 2.5);
+    fixture.clock.atMs = 3;
     await passTimers();
     await turn();
-    expect(bed.fired).toEqual(['b after 0', 'a after 0', 'c after 0']);
+    expect(fixture.fired).toEqual(['b after 0', 'a after 0', 'c after 0']);
   });
 
   it('drains queued datagrams before it fires a late timer', async () => {
-    const bed = newQueue();
-    bed.queue.set('late', 1);
-    bed.clock.atMs = 1000;
+    const fixture = newQueue();
+    fixture.queue.set('late', 1);
+    fixture.clock.atMs = 1000;
     await passTimers();
     const backlog = [32, 32, 32, 7];
-    await turns(bed, (done) => backlog[done] ?? 0, 1000);
-    const [, taken] = /after (\d+)/.exec(bed.fired[0] ?? '') ?? [];
+    await turns(fixture, (done) => backlog[done] ?? 0, 1000);
+    const [, taken] = /after (\d+)/.exec(fixture.fired[0] ?? '') ?? [];
     expect(Number(taken)).toBe(103);
   });
 
   it('fires even if datagrams keep arriving, as on a busy ring', async () => {
-    const bed = newQueue();
-    bed.queue.set('late', 1);
-    bed.clock.atMs = 1000;
+    const fixture = newQueue();
+    fixture.queue.set('late', 1);
+    fixture.clock.atMs = 1000;
     await passTimers();
-    expect(await turns(bed, () => 3, 50)).toBeLessThanOrEqual(3);
+    expect(await turns(fixture, () => 3, 50)).toBeLessThanOrEqual(3);
   });
 
   it('does not wake the process for a postponed or canceled timer', async () => {
-    const bed = newQueue();
-    bed.queue.set('put off', 2);
-    bed.queue.set('put off', 60_000);
-    bed.queue.set('canceled', 2);
-    bed.queue.set('canceled', null);
-    const { readings } = bed.clock;
+    const fixture = newQueue();
+    fixture.queue.set('put off', 2);
+    fixture.queue.set('put off', 60_000);
+    fixture.queue.set('canceled', 2);
+    fixture.queue.set('canceled', null);
+    const { readings } = fixture.clock;
     await passTimers();
     await turn();
-    expect(bed.clock.readings).toBe(readings);
-    bed.queue.close();
+    expect(fixture.clock.readings).toBe(readings);
+    fixture.queue.close();
   });
 
   it('fires no timers after it is closed', async () => {
-    const bed = newQueue();
-    bed.queue.set('a', 1);
-    bed.queue.close();
-    bed.clock.atMs = 100;
+    const fixture = newQueue();
+    fixture.queue.set('a', 1);
+    fixture.queue.close();
+    fixture.clock.atMs = 100;
     await passTimers();
     await turn();
-    expect(bed.fired).toEqual([]);
+    expect(fixture.fired).toEqual([]);
   });
 });

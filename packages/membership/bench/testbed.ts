@@ -15,12 +15,12 @@ const namespaces = (): readonly string[] =>
     .split('\n')
     .map((line) => line.split(' ')[0] ?? '');
 
-export class RingBed {
+export class RingTestbed {
   readonly nodeCount: number;
   readonly #prefix: string;
 
   /**
-   * Creates the namespaces, named by PID so that several beds can exist at once. Removes namespaces left by
+   * Creates the namespaces, named by PID so that several testbeds can exist at once. Removes namespaces left by
    * processes that have exited.
    */
   constructor(nodeCount: number) {
@@ -59,12 +59,12 @@ export class RingBed {
   lose(from: number, to: number, percent: number): void {
     const some = percent < 100 ? `numgen random mod 100 < ${percent} ` : '';
     const sources = LINKS.map((link) => this.#address(from, link)).join(', ');
-    this.#nft(to, `add rule ip bed faults ip saddr { ${sources} } ${some}drop`);
+    this.#nft(to, `add rule ip testbed faults ip saddr { ${sources} } ${some}drop`);
   }
 
   /** Removes all packet loss rules on node `to`. */
   loseNothing(to: number): void {
-    this.#nft(to, 'flush chain ip bed faults');
+    this.#nft(to, 'flush chain ip testbed faults');
   }
 
   get #switch(): string {
@@ -85,7 +85,7 @@ export class RingBed {
 
   /** Creates the chain on first use, so that the benchmark's packets pass no filter. */
   #nft(index: number, command: string): void {
-    const chain = 'table ip bed { chain faults { type filter hook input priority 0 ; } ; }';
+    const chain = 'table ip testbed { chain faults { type filter hook input priority 0 ; } ; }';
     execFileSync('ip', ['netns', 'exec', this.namespace(index), 'nft', '-f', '-'], { input: `${chain}\n${command}\n` });
   }
 

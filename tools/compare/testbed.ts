@@ -137,7 +137,7 @@ export interface Outcome {
   readonly error: string | null;
 }
 
-export class TestBed {
+export class Testbed {
   readonly #directory: LabDirectory;
   readonly #product: Product;
   #lab: Lab | null = null;

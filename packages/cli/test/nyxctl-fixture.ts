@@ -26,7 +26,7 @@ export interface Finished {
   readonly stderr: string;
 }
 
-export interface NyxctlBed {
+export interface NyxctlFixture {
   readonly service: ScriptedCluster;
   readonly directory: string;
   readonly socketPath: string;
@@ -123,13 +123,13 @@ async function runBefore(
 }
 
 /** Replaces paths and durations that vary between runs, for comparison with a golden file. */
-export const timeless = (text: string, bed: NyxctlBed): string =>
+export const timeless = (text: string, fixture: NyxctlFixture): string =>
   text
-    .replaceAll(` --socket ${bed.socketPath} --ring-socket ${bed.ringSocketPath}`, '')
-    .replaceAll(bed.directory, '/bed')
+    .replaceAll(` --socket ${fixture.socketPath} --ring-socket ${fixture.ringSocketPath}`, '')
+    .replaceAll(fixture.directory, '/fixture')
     .replace(/(ettled after) [\d.]+ m?s/g, '$1 TIME');
 
-export function nyxctlBed(): NyxctlBed {
+export function nyxctlFixture(): NyxctlFixture {
   const directory = mkdtempSync(join(tmpdir(), 'nyx-cli-'));
   const socketPath = join(directory, 'api.sock');
   const ringSocketPath = join(directory, 'ring.sock');

@@ -27,8 +27,8 @@ export const clocks = {
   wallClock: { epochMs: () => Date.now() },
 };
 
-export class AgentBed {
-  readonly directory = mkdtempSync(join(tmpdir(), 'nyx-agent-bed-'));
+export class AgentFixture {
+  readonly directory = mkdtempSync(join(tmpdir(), 'nyx-agent-fixture-'));
   readonly runDirectory = join(this.directory, 'run');
   readonly ocfRoot = join(this.directory, 'ocf');
   readonly fenceDirectory = join(this.directory, 'fence');

@@ -1,5 +1,5 @@
 /**
- * The benchmark's test bed: one lab in which the products run in turn, each on freshly installed nodes and measured by
+ * The benchmark's testbed: one lab in which the products run in turn, each on freshly installed nodes and measured by
  * the same client.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
@@ -47,7 +47,7 @@ export interface PowerDevices {
 
 export const quoted = (word: string): string => `'${word.replaceAll("'", `'\\''`)}'`;
 
-export class Bed {
+export class Testbed {
   readonly #lab: Lab;
   readonly #devices: PowerDevices;
   readonly #nodes = machinesOf(NODES)
@@ -59,7 +59,7 @@ export class Bed {
     this.#devices = devices;
   }
 
-  static async begin(directory: LabDirectory, devices: PowerDevices, hasBmcs: boolean): Promise<Bed> {
+  static async begin(directory: LabDirectory, devices: PowerDevices, hasBmcs: boolean): Promise<Testbed> {
     const options = {
       nodes: NODES,
       fencingTakesSeconds: 0,
@@ -69,7 +69,7 @@ export class Bed {
     };
     const lab = await bringUp(directory, options);
     if (hasBmcs) await startLabBmcs(lab, NODES);
-    return new Bed(lab, devices);
+    return new Testbed(lab, devices);
   }
 
   /**

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { silentLog } from '@nyx/foundation';
 import { PROGRAM_NAMES } from '../../src/agent-programs/answer-program.ts';
 import { listenForPrograms, type ProgramSocket } from '../../src/io/program-socket.ts';
-import { ManagerBed } from '../io/managers-on-rings.ts';
+import { ManagerFixture } from '../io/managers-on-rings.ts';
 
 const CALL_MANAGER = fileURLToPath(new URL('../../../daemon/programs/call-manager', import.meta.url));
 
@@ -16,7 +16,7 @@ export interface Called {
   readonly stderr: string;
 }
 
-export class ProgramBed extends ManagerBed {
+export class ProgramFixture extends ManagerFixture {
   readonly #sockets = new Map<string, ProgramSocket>();
   readonly #running = new Set<ChildProcess>();
 

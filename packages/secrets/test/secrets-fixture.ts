@@ -19,7 +19,7 @@ interface Member {
 
 const idOf = (node: Node): number => NODES.indexOf(node) + 1;
 
-export class SecretsBed {
+export class SecretsFixture {
   /** Every message and log line, for the search for values. */
   readonly seen: string[] = [];
   readonly uses: Record<Node, SecretUse[] | null> = { a: [], b: [], c: [] };
