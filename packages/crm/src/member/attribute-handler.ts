@@ -24,7 +24,7 @@ export class AttributeHandler {
   /** The state object that was last seen, and its attributes. */
   #state: ClusterState | null = null;
   #table: AttributeTable = [];
-  /** The attributes when this member last belonged to a primary partition, or adopted a state. */
+  /** The attributes when this member last knew that a primary partition had all its writes, or adopted a state. */
   #base: AttributeTable = [];
   /** The attribute names whose dampening timer is running. */
   readonly #delayed = new Set<string>();
@@ -56,7 +56,8 @@ export class AttributeHandler {
     const { inSync, state } = replica;
     if (!inSync) return;
     if (this.#state !== null && this.#state !== state) this.#restore(state, effects);
-    if (this.#state !== state || replica.isPrimary) this.#base = state.agentAttributes;
+    // A write that arrives in a transitional configuration may have reached no other node.
+    if (this.#state !== state || (replica.isPrimary && !replica.isTransitional)) this.#base = state.agentAttributes;
     this.#state = state;
     this.#table = state.agentAttributes;
     if (state.dc !== this.#self) return;

@@ -162,6 +162,11 @@ export class Replica {
     return this.inSync && this.partitionRole === 'primary';
   }
 
+  /** Whether the members are changing, so that those who leave may not get the messages that are delivered now. */
+  get isTransitional(): boolean {
+    return this.#isTransitional;
+  }
+
   /** The nodes of the current configuration, or of the local file if there is no configuration yet. */
   get roster(): Summary['nodes'] {
     const nodes = this.configuration?.nodes ?? this.#self.roster;

@@ -77,6 +77,18 @@ describe('attributes written by agents', () => {
     expect([own, judged, added].map((each) => cluster.read('node-3', each))).toEqual(['2', 'DISCONNECT', 'unknown']);
   });
 
+  it('keep a permanent value that a stalled node wrote before it noticed the partition', () => {
+    const own = attribute('permanent', 'db-version', '2', 'node-3');
+    const cluster = Scene.started({ nodeCount: 3 });
+    cluster.cluster.behavior.device = () => ({ cutMs: null, answerMs: 100, succeeds: false });
+    // The token waits in the node's socket, so the node sends the write in a ring that the others have left.
+    cluster.host('node-3').ring.stall(3000);
+    cluster.write('node-3', own);
+    cluster.runUntil(() => cluster.core('node-1').status().nodes[2]?.state === 'online', 60_000, 'node-3 online');
+    cluster.settle();
+    expect(['node-1', 'node-3'].map((node) => cluster.read(node, own))).toEqual(['2', '2']);
+  });
+
   it('are not rolled back when written while the node is rejoining', () => {
     const score = attribute('transient', 'master-db', '0', 'node-3');
     const cluster = withNodeApart(score);

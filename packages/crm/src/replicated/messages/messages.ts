@@ -604,8 +604,18 @@ export const isNote = (body: MessageBody): body is Note => NOTES.some((type) => 
 /** The messages that a replica applies once the members have agreed. Three others form that agreement (`agreement/round.ts`). */
 export type OrderedBody = Exclude<MessageBody, Note | MessageOf<'summary' | 'snapshot' | 'continue'>>;
 
-/** How the ring delivers a message. It delivers a `safe` one only after every node of the ring has received it. */
-export const deliveryOf = ({ type }: MessageBody): 'agreed' | 'safe' => (type === 'contact' ? 'safe' : 'agreed');
+/** Whether an attribute ends with its node's membership. Only that node knows its value. */
+export const endsWithNode = ({ scope }: Pick<AttributeChange, 'scope'>): boolean =>
+  scope === 'transient' || scope === 'private';
+
+/**
+ * How the ring delivers a message. It delivers a `safe` one only after every node of the ring has received it, or else in a
+ * transitional configuration.
+ */
+export function deliveryOf(body: MessageBody): 'agreed' | 'safe' {
+  const isLasting = body.type === 'attributes' && !body.changes.every(endsWithNode);
+  return isLasting || body.type === 'contact' ? 'safe' : 'agreed';
+}
 
 /** A delivered message with its sender, and the time when it was sent. */
 export interface Envelope<Body = MessageBody> extends Moment {

@@ -6,7 +6,7 @@
  */
 import type { Static } from 'typebox';
 import { Num, ReadonlyFields, Text, TextOrNull } from '../../schema-parts.ts';
-import { AttributeChange } from '../messages/messages.ts';
+import { AttributeChange, endsWithNode } from '../messages/messages.ts';
 
 /**
  * The owner and lifetime of an attribute.
@@ -65,8 +65,6 @@ export const withoutDelay = (table: AttributeTable, name: string): AttributeTabl
     return entry.value === null ? [] : [{ ...entry, planned: entry.value }];
   });
 
-const endsWithNode = ({ scope }: AgentAttribute): boolean => scope === 'transient' || scope === 'private';
-
 export const withoutTransientOf = (table: AttributeTable, node: string): AttributeTable =>
   table.filter((entry) => entry.owner !== node || !endsWithNode(entry));
 
@@ -89,7 +87,7 @@ export const withoutUnconfigured = (
 export interface MergedTables {
   readonly ours: AttributeTable;
   readonly theirs: AttributeTable;
-  /** This member's table when it last belonged to a primary partition, or adopted a state. */
+  /** This member's table when it last knew that a primary partition had all its writes, or adopted a state. */
   readonly base: AttributeTable;
 }
 
