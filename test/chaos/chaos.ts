@@ -113,7 +113,7 @@ function table({ nodes, faults, outagesMs }: Outcome): void {
 
 // The testcontainers reaper is not needed: each run first removes any containers that a crashed run left behind.
 process.env.TESTCONTAINERS_RYUK_DISABLED = 'true';
-const endEngine = await startEngine(DIRECTORY);
+const endEngine = await startEngine(DIRECTORY, values.keep);
 const outcomes: Outcome[] = [];
 try {
   await ContainerCluster.build(baseImage(), currentPackage());

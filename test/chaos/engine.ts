@@ -2,7 +2,7 @@
  * Provides the Docker engine for the containers: the host's running engine, or else one that lives only for this run.
  */
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, openSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
@@ -10,57 +10,33 @@ import { setTimeout as pause } from 'node:timers/promises';
 export const DIRECTORY = '/var/tmp/nyx-chaos';
 const START_DEADLINE_MS = 120_000;
 const POLL_MS = 250;
-const SOCKET = '/var/run/docker.sock';
 const BASE = 'nyx-debian:13';
 const DEBIAN_ROOT = join(import.meta.dirname, '..', 'namespaces', 'debian-root.sh');
 
-/**
- * The cgroup v1 CPU controller. By default it gives all containers together the CPU share of one process, and no
- * real-time budget.
- */
-const CONTROLLER = '/sys/fs/cgroup/cpu';
-const GROUP = 'nyx-chaos';
-/** The CPU weight of the containers' cgroup. The kernel's default is 1024. */
-const SHARES = 16_384;
-const REAL_TIME_US = 900_000;
-
-/** Creates the containers' cgroup, and returns the `dockerd` arguments that select it. */
-function controlGroup(): readonly string[] {
-  if (!existsSync(join(CONTROLLER, 'cpu.shares'))) return [];
-  const group = join(CONTROLLER, GROUP);
-  mkdirSync(group, { recursive: true });
-  writeFileSync(join(group, 'cpu.shares'), String(SHARES));
-  if (existsSync(join(group, 'cpu.rt_runtime_us')))
-    writeFileSync(join(group, 'cpu.rt_runtime_us'), String(REAL_TIME_US));
-  return ['--cgroup-parent', `/${GROUP}`];
-}
+/** The real-time budget of all containers together. The file exists if the kernel needs one, and `engine.sh` runs the engine. */
+const REAL_TIME_BUDGET = '/sys/fs/cgroup/cpu/nyx-chaos/cpu.rt_runtime_us';
 
 /**
  * Returns the real-time budget of each of `count` containers, in microseconds per second, or `undefined` if the kernel
  * needs no budget.
  */
 export const realTimeOfEach = (count: number): number | undefined =>
-  existsSync(join(CONTROLLER, GROUP, 'cpu.rt_runtime_us')) ? Math.floor(REAL_TIME_US / count) : undefined;
+  existsSync(REAL_TIME_BUDGET) ? Math.floor(Number(readFileSync(REAL_TIME_BUDGET, 'utf8')) / count) : undefined;
 
 const docker = (...words: string[]): boolean => spawnSync('docker', words, { stdio: 'ignore' }).status === 0;
 
 /**
- * Starts Docker unless it is running, and returns a function that undoes the start. Rejects if Docker cannot be
- * started.
+ * Starts Docker unless it is running, and returns a function that undoes the start. The end of this process undoes it too,
+ * unless `isKept` is set. Rejects if Docker cannot be started.
  */
-export async function startEngine(directory: string): Promise<() => Promise<void>> {
+export async function startEngine(directory: string, isKept = false): Promise<() => Promise<void>> {
   if (docker('info')) return async () => {};
   mkdirSync(directory, { recursive: true });
   const log = openSync(join(directory, 'dockerd.log'), 'w');
-  const daemon = spawn(
-    'dockerd',
-    [
-      ...['--data-root', join(directory, 'data'), '--exec-root', '/run/nyx-chaos'],
-      ...['--pidfile', join(directory, 'pid'), '--host', `unix://${SOCKET}`],
-      ...controlGroup(),
-    ],
-    { stdio: ['ignore', log, log] },
-  );
+  const engine = ['sh', join(import.meta.dirname, 'engine.sh'), directory];
+  const daemon = spawn('setpriv', ['--pdeathsig', isKept ? 'clear' : 'TERM', ...engine], {
+    stdio: ['ignore', log, log],
+  });
   const ended = new Promise<string>((resolve) => {
     daemon.once('error', (error) => resolve(error.message));
     daemon.once('exit', (status) => resolve(`it exited with status ${status}`));
