@@ -12,6 +12,7 @@ export const GATE: readonly Step[] = [
   step('site', 1, 'pnpm site build'),
   { ...step('audit', 1, 'pnpm audit --prod'), unavailable: /The audit endpoint .*/ },
   suite(step('quick-suite', 8, 'pnpm test')),
+  { ...step('without-root', 1, 'test/without-root.sh --mode quick --project agents'), maySkip: /./ },
   step('simulated-suite', 10, 'pnpm test simulated'),
   step('drbd', 8, 'pnpm e2e drbd'),
   // The slow suite includes the packages, a rolling upgrade, the console and one adoption.

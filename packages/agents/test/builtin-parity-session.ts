@@ -9,7 +9,7 @@ import { silentLog } from '@nyx/foundation';
 import { type Agents, createAgents, type OperationResult } from '../src/index.ts';
 import { clocks, until } from './agent-fixture.ts';
 import { BEHAVIOURS, type Behaviour, LOOP_CONTROL, type Step } from './behaviours.ts';
-import { showOwnInterfaces } from './own-namespaces.ts';
+import { separateFromHost } from './own-namespaces.ts';
 
 const [directory = '', controlGroup = '', ocfRoot = '', group = '', only = ''] = process.argv.slice(2);
 const TIMEOUT_MS = 120_000;
@@ -53,8 +53,7 @@ mkdirSync(join(directory, 'target'));
 writeFileSync(join(directory, 'file'), '');
 symlinkSync(join(directory, 'target'), join(directory, 'link'));
 
-shell('mount -t tmpfs tmpfs /run; ip link set lo up');
-showOwnInterfaces();
+separateFromHost();
 
 if (BEHAVIOURS[group]?.needs === LOOP_CONTROL) {
   variables.LOOP =

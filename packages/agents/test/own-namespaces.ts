@@ -27,13 +27,18 @@ export function ownNamespaces(): readonly string[] | string {
 }
 
 /**
- * Makes `/sys` show the network interfaces of the current namespace. Call this inside the namespaces, with a private
- * `/run`.
+ * Separates a session from the host. Call this first inside the namespaces. `/run` and the directories of nginx become private,
+ * and `/sys` shows the session's network interfaces. The root file system becomes read-only, except for the temporary directory,
+ * so a test that would change the host fails as root too.
  */
-export function showOwnInterfaces(): void {
-  const script = `mkdir /run/sys && mount -t sysfs sysfs /run/sys
-    for each in devices/virtual/net class/net; do mount --bind "/run/sys/$each" "/sys/$each"; done`;
-  execFileSync('sh', ['-ec', script]);
+export function separateFromHost(): void {
+  const script = `for each in /run /var/lib/nginx /var/log/nginx; do [ ! -d $each ] || mount -t tmpfs tmpfs $each; done
+    mount --rbind "$0" "$0"
+    mount -o remount,bind,ro /
+    mkdir /run/sys && mount -t sysfs sysfs /run/sys
+    for each in devices/virtual/net class/net; do mount --bind "/run/sys/$each" "/sys/$each"; done
+    ip link set lo up`;
+  execFileSync('sh', ['-ec', script, tmpdir()]);
 }
 
 export interface Session {

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { NyxError, silentLog } from '@nyx/foundation';
 import { createAgents, type OperationResult } from '../src/index.ts';
 import { clocks, until } from './agent-fixture.ts';
-import { showOwnInterfaces } from './own-namespaces.ts';
+import { separateFromHost } from './own-namespaces.ts';
 
 const [directory = '', controlGroup = ''] = process.argv.slice(2);
 // The test's user namespace maps only root, so the nginx workers must run as root.
@@ -31,10 +31,7 @@ mkdirSync(programs);
 writeFileSync(join(programs, 'modprobe'), '#!/bin/sh\nexit 1\n', { mode: 0o755 });
 process.env.PATH = `${process.env.PATH}:${programs}`;
 
-// Put the agents' state on a tmpfs that disappears with the namespaces.
-run('mount', '-t', 'tmpfs', 'tmpfs', '/run');
-showOwnInterfaces();
-run('ip', 'link', 'set', 'lo', 'up');
+separateFromHost();
 run('ip', 'link', 'add', 'service0', 'type', 'veth', 'peer', 'name', 'service1');
 for (const link of ['service0', 'service1']) run('ip', 'link', 'set', link, 'up');
 for (const name of ['source', 'target']) mkdirSync(join(directory, name));
