@@ -1,4 +1,4 @@
-/** Tests that three exemptions of the checkers apply where the documents state an exception, and nowhere else. */
+/** Tests that the exemptions of the checkers apply where the documents state an exception, and nowhere else. */
 import { expect, it } from 'vitest';
 import { verdictCheckers } from '../../src/managed/checkers/true-verdict.ts';
 import { ReferenceCluster } from '../../src/managed/matrix/reference-cluster.ts';
@@ -21,6 +21,19 @@ it('a disk that has not seen its peer is excused only while that peer is in stan
   run.ask({ type: 'unstandby', nodes: [idle.name] });
   run.runFor(5000);
   expect(volume.isProvablyCurrent(active, cluster.hosts)).toBe(true);
+});
+
+it('a disk that was up to date when DRBD stopped is excused only after its manager has restarted', () => {
+  const run = new ReferenceCluster('bmc', 'node-1');
+  const { cluster, volume, active, idle } = run;
+  run.ask({ type: 'stop', resource: 'data' });
+  run.runFor(10_000);
+  run.ask({ type: 'standby', nodes: [idle.name], stopServices: true });
+  run.runFor(5000);
+  expect(volume.isProvablyCurrent(active, cluster.hosts)).toBe(true);
+  cluster.crashManager(active, 100);
+  run.runFor(5000);
+  expect(volume.isProvablyCurrent(active, cluster.hosts)).toBe(false);
 });
 
 it('an order to reset is no failed fencing only while the restarted survivor waits for the witness', () => {

@@ -30,6 +30,8 @@ class Replica {
   /** `Consistent` means that the disk has not seen its peer since it was attached. `null` while DRBD is down. */
   disk: 'UpToDate' | 'Consistent' | 'Inconsistent' | 'Outdated' | null = null;
   wasUpToDate = false;
+  /** The manager that ran when the disk was last up to date. */
+  seenBy: ManagerProcess | null = null;
   isPromoting = false;
   /** The manager that the handler called when I/O froze: `null` if it reached none, `undefined` unless I/O is frozen. */
   handlerCalls: ManagerProcess | null | undefined;
@@ -92,7 +94,7 @@ export class DrbdVolume implements ManagedChecker {
 
   /**
    * True if the host can know that it has every acknowledged write, or can get them from a peer among `present`.
-   * A disk that was up to date still counts after Nyx has restarted DRBD.
+   * A disk that was up to date still counts after DRBD has restarted, unless the manager has restarted since.
    */
   isProvablyCurrent(host: ManagedHost, present: readonly ManagedHost[]): boolean {
     const replica = this.#replicas.get(host);
@@ -103,7 +105,8 @@ export class DrbdVolume implements ManagedChecker {
     const canConnect = this.#isLinkUp && present.includes(peer) && (canStartPeer || this.#isConnected);
     // Only its holder releases a claim, and the other host cannot know whether the holder has written under it.
     if (this.#ahead === peer || claimantOn(host) === peer.name) return canConnect && peer.isFit;
-    return canConnect || replica.wasUpToDate || this.#ahead === host || this.#terms.promotesConsistent;
+    const isRemembered = replica.wasUpToDate && (replica.disk === 'UpToDate' || replica.seenBy === host.manager);
+    return canConnect || isRemembered || this.#ahead === host || this.#terms.promotesConsistent;
   }
 
   /**
@@ -184,6 +187,7 @@ export class DrbdVolume implements ManagedChecker {
     if (this.#connectedMs !== null && nowMs - this.#connectedMs >= RESYNC_MS) this.#ahead = null;
     if (this.#ahead === null) this.#outdated = null;
     for (const [host, replica] of this.#replicas) {
+      if (replica.disk === 'UpToDate') replica.seenBy = host.manager;
       if (replica.disk === null || !this.#mayWrite(host)) continue;
       replica.disk = (this.#ahead ?? host) === host ? 'UpToDate' : 'Inconsistent';
       replica.wasUpToDate = replica.disk === 'UpToDate';
