@@ -39,17 +39,21 @@ function* testsOf(comparison: Comparison): Generator<Test> {
   const total = (pick: (outcome: Outcome) => readonly Preference[]) => (forecast: Forecast) =>
     forecast.outcomes.reduce((sum, outcome) => sum + sumOf(pick(outcome)), 0);
   const losses = possibleLosses(comparison);
-  const isMoved = forecasts.some(({ outcomes }) =>
-    outcomes.some(({ weighed }, index) => affected[index]?.isOfService && weighed.some(isMove)),
-  );
+  // Most units have only finite scores, and skip the tests for the others.
+  const hasStrong = forecasts.some(({ outcomes }) => outcomes.some(({ weighed }) => weighed.some(isStrong)));
 
   yield* losses.filter(({ criterion }) => criterion === 'dependents');
-  // A move that overcame a `prefer` with `must` would be undone as soon as it had ended.
-  if (isMoved) yield* preferenceTests(comparison, 'must-prefer', isMustPrefer);
-  yield* preferenceTests(comparison, 'move', isMove);
-  yield* preferenceTests(comparison, 'must-stay', ({ kind, score }) => kind === 'stickiness' && score >= INFINITY);
+  if (hasStrong) {
+    const isMoved = forecasts.some(({ outcomes }) =>
+      outcomes.some(({ weighed }, index) => affected[index]?.isOfService && weighed.some(isMove)),
+    );
+    // A move that overcame a `prefer` with `must` would be undone as soon as it had ended.
+    if (isMoved) yield* preferenceTests(comparison, 'must-prefer', isMustPrefer);
+    yield* preferenceTests(comparison, 'move', isMove);
+    yield* preferenceTests(comparison, 'must-stay', ({ kind, score }) => kind === 'stickiness' && score >= INFINITY);
+  }
   if (placeable.perNode > 1) yield own('spread', ({ fit }) => -siblingCount(context, placeable, unit, fit.node));
-  yield* preferenceTests(comparison, 'must-prefer', isMustPrefer);
+  if (hasStrong) yield* preferenceTests(comparison, 'must-prefer', isMustPrefer);
   yield* losses.filter(({ criterion }) => criterion === 'others');
   yield own(
     'score',
@@ -76,7 +80,8 @@ export function compare(comparison: Comparison): {
   let leading = comparison.forecasts;
   for (const { criterion, resource, measure, loss } of leading.length > 1 ? testsOf(comparison) : []) {
     const values = leading.map(measure);
-    const highest = Math.max(...values);
+    const highest = values.reduce((most, value) => Math.max(most, value));
+    if (values.every((value) => value === highest)) continue;
     const plain = { criterion, resource, loss: null };
     leading.forEach((forecast, index) => {
       if (values[index] !== highest) lostBy.set(forecast.fit.node, loss ? { ...plain, loss: loss(forecast) } : plain);
@@ -93,6 +98,8 @@ const ofOutcome =
     const outcome = outcomes[index];
     return outcome ? measure(outcome) : 0;
   };
+
+const isStrong = (preference: Preference): boolean => preference.score >= INFINITY || isMove(preference);
 
 const isMustPrefer = (preference: Preference): boolean =>
   (preference.kind === 'location' || preference.kind === 'node-score') &&
@@ -117,19 +124,27 @@ function* preferenceTests(
  */
 function possibleLosses(comparison: Comparison): readonly Test[] {
   const { affected, forecasts } = comparison;
-  const losses = affected.flatMap((each, index) =>
-    each.placeable.parts.flatMap(({ id, priority }, member) => {
+  const losses: (Test & { readonly priority: number; readonly canStay: boolean })[] = [];
+  for (const [index, each] of affected.entries()) {
+    for (const [member, { id, priority }] of each.placeable.parts.entries()) {
       const measure = ofOutcome(index, (outcome) => runningIn(outcome, member));
       const counts = forecasts.map(measure);
-      if (counts.every((count) => count === counts[0])) return [];
+      if (counts.every((count) => count === counts[0])) continue;
       const canStay = forecasts.some(ofOutcome(index, (outcome) => stayingIn(outcome, member)));
       const loss = ({ outcomes }: Forecast): LostBy['loss'] => {
         const lacking = outcomes[index]?.fits.find(({ running }) => running <= member);
         return { role: each.placeable.promotes ? 'Promoted' : null, bans: lacking ? bansIn(lacking) : [] };
       };
-      return { criterion: lossCriterion(comparison, each, member), resource: id, measure, loss, priority, canStay };
-    }),
-  );
+      losses.push({
+        criterion: lossCriterion(comparison, each, member),
+        resource: id,
+        measure,
+        loss,
+        priority,
+        canStay,
+      });
+    }
+  }
   return losses.sort((left, right) => right.priority - left.priority || Number(right.canStay) - Number(left.canStay));
 }
 

@@ -1,11 +1,12 @@
 /** Turns the steps and their waits into the transition graph. */
 
+import type { Slot } from '../compile/slot.ts';
 import type { ActionKind, GraphAction, GraphEdge, TransitionGraph } from '../plan/schedule.ts';
 import { digestsFor, parametersOn } from '../settings/digests.ts';
 import { settingsOf } from '../settings/operations.ts';
 import type { Situation } from './situation.ts';
 import { entryOf, recordedName } from './slot-state.ts';
-import { isInFlight, type SlotStep, type Step } from './step.ts';
+import { isInFlight, type Step } from './step.ts';
 import { type Wait, withoutCycles } from './waits.ts';
 
 /** The operations that are not named after their kind. */
@@ -27,14 +28,17 @@ const DIGESTED: readonly ActionKind[] = ['probe', 'start', 'monitor', 'promote',
 export function graphOf(situation: Situation, listed: readonly Step[], waits: readonly Wait[]): TransitionGraph {
   const steps = new Set(listed);
   for (const { first, then } of waits) steps.add(first).add(then);
-  const actions = new Map([...steps].map((step, index) => [step, actionOf(situation, step, index)]));
-  const edgesOf = (some: readonly Wait[]): readonly GraphEdge[] =>
-    [...Map.groupBy(some, ({ first }) => first)].flatMap(([first, own]) =>
-      [...new Set(own.map(({ then }) => then))].map((then) => ({
-        first: entryOf(actions, first).id,
-        then: entryOf(actions, then).id,
-      })),
-    );
+  const actions = new Map<Step, GraphAction>();
+  for (const step of steps) actions.set(step, actionOf(situation, step, actions.size));
+  const edgesOf = (some: readonly Wait[]): readonly GraphEdge[] => {
+    const edges: GraphEdge[] = [];
+    for (const [first, own] of Map.groupBy(some, (wait) => wait.first)) {
+      const { id } = entryOf(actions, first);
+      for (const then of new Set(own.map((wait) => wait.then)))
+        edges.push({ first: id, then: entryOf(actions, then).id });
+    }
+    return edges;
+  };
   const { kept, dropped } = withoutCycles(waits);
   return { actions: [...actions.values()], edges: edgesOf(kept), leftOut: edgesOf(dropped) };
 }
@@ -64,7 +68,7 @@ function actionOf(situation: Situation, step: Step, index: number): GraphAction 
     reason: step.reason,
   };
   if (slot === null || node === null || step.state === 'implied') return action;
-  return { ...action, ...settingsFor(situation, { ...step, slot, node }, operation) };
+  return Object.assign(action, settingsFor(situation, action, slot, node));
 }
 
 function nameOf({ kind, slot, notify, intervalMs = 0 }: Step, operation: string): string {
@@ -74,8 +78,13 @@ function nameOf({ kind, slot, notify, intervalMs = 0 }: Step, operation: string)
 }
 
 /** Returns what the agent gets, and how the result is recorded. */
-function settingsFor({ model, observation }: Situation, step: SlotStep, operation: string): Partial<GraphAction> {
-  const { kind, slot, node, intervalMs = 0 } = step;
+function settingsFor(
+  { model, observation }: Situation,
+  action: GraphAction,
+  slot: Slot,
+  node: string,
+): Partial<GraphAction> {
+  const { kind, operation, intervalMs } = action;
   const { primitive } = slot;
   const { attributes } = entryOf(observation.nodes, node);
   const own = settingsOf(primitive, operation, intervalMs);
