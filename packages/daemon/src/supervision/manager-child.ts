@@ -123,7 +123,7 @@ export function superviseManager(commandLine: readonly string[], log: Log): Mana
       return { state: managerStateOf(driver.snapshot.value), restarts, reason, isStateUnreadable };
     },
     unresponsive(reason) {
-      log.log('error', 'killing the manager because it is not responding', { reason });
+      log.log('error', 'ending the manager, which has missed a heartbeat or lost its connection', { reason });
       driver.send({ type: 'unresponsive' });
     },
     leave() {
