@@ -1,4 +1,5 @@
 /** Describes each node in the comparison for running or promoting a resource: its bans, its scores, and why it lost. */
+import { t } from '@nyx/foundation';
 import { addScores, INFINITY } from '../model/score.ts';
 import type { Candidate } from '../plan/comparison.ts';
 import type { ResourceAssignment } from '../plan/schedule.ts';
@@ -18,13 +19,18 @@ const bestFirst = (candidates: readonly CandidateReasons[]): readonly CandidateR
 export const shownScore = ({ bans, score }: Candidate): number => (bans.length > 0 ? -INFINITY : score);
 
 /** Sums the parts that have the same description. */
-function partsOf({ bans, preferences }: Candidate): readonly ScorePart[] {
+function partsOf({ node, bans, preferences }: Candidate): readonly ScorePart[] {
   const parts = new Map<string, ScorePart>();
   const add = ({ kind, source }: Pick<ScorePart, 'kind' | 'source'>, score: number, sentence: string): void => {
     parts.set(sentence, { kind, source, score: addScores(parts.get(sentence)?.score ?? 0, score), sentence });
   };
   for (const ban of bans) add(ban, -INFINITY, banWords(ban));
-  for (const preference of preferences) add(preference, preference.score, preferenceWords(preference));
+  for (const preference of preferences) {
+    const words = preferenceWords(preference);
+    // A resource that is separate from this one would get its score on another node.
+    const where = preference.node === node ? words : t`${words} (${preference.resource} on ${preference.node})`;
+    add(preference, preference.score, where);
+  }
   return [...parts.values()];
 }
 

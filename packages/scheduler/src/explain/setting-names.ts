@@ -3,6 +3,7 @@ const FILE_NAMES: Readonly<Record<string, string>> = {
   'resource-stickiness': 'stickiness',
   'allow-migrate': 'live-migration',
   'clone-max': 'instances',
+  'promoted-max': 'promoted',
   'no-quorum-policy': 'without-quorum',
 };
 

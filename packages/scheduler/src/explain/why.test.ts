@@ -190,3 +190,28 @@ describe('why, for the dependent of a stopped resource with symmetrical=false,',
     expect(reasons(answer)).toEqual(['nyx-primary is in standby', ...WAITS]);
   });
 });
+
+describe('a choice that a dependent decides', () => {
+  const withDependent = (colocationScore: number, locationScore: number): ClusterModel =>
+    twoNodes({
+      resources: [dummy('db'), dummy('app')],
+      constraints: {
+        colocations: [{ id: '1', dependent: 'app', primary: 'db', score: colocationScore }],
+        locations: [{ id: '2', resource: 'app', node: 'nyx-primary', score: locationScore }],
+        orders: [],
+      },
+    });
+
+  it('does not say that the primary cannot run where only its dependent is banned', () => {
+    expect(whyNot(withDependent(1_000_000, -1_000_000), 'db', 'nyx-primary').sentence).toBe(
+      'db could run on nyx-primary, but it will start on nyx-secondary',
+    );
+  });
+
+  it('names the resource and the node of a score that a separated dependent would get', () => {
+    expect(why(withDependent(-1_000_000, 500), 'db').members[0]?.candidates[0]).toMatchObject({
+      node: 'nyx-secondary',
+      parts: [{ sentence: 'constraint 2 (app on nyx-primary)', score: 500 }],
+    });
+  });
+});

@@ -156,7 +156,11 @@ export function diagnoseAbsence(lookup: PlanIndex, resource: string, node: strin
   }
   const kept = members.some(({ managed }) => managed) ? whyNotOn(lookup, members, node) : [];
   if (kept.length > 0) {
-    const isFree = hardCauses(kept).length === 0 && plannedNodes(lookup, resource).length > 0;
+    // A node that only a dependent cannot use is still the last resort.
+    const isAllowed = members.every(({ candidates }) =>
+      candidates.some((each) => each.node === node && each.bans.length === 0),
+    );
+    const isFree = (isAllowed || hardCauses(kept).length === 0) && plannedNodes(lookup, resource).length > 0;
     return problemDiagnosis(isFree ? couldRun : t`${resource} cannot run on ${node}`, kept);
   }
   const idle = explainInaction(lookup, resource);

@@ -132,7 +132,8 @@ function byPromotionScore(lookup: PlanIndex, { member, winner, loser }: NodePair
   const scores = [winner, loser].map(({ node, score }) => `${node} ${formatScore(score)}`).join(', ');
   const max = lookup.cloneOf(member.resource)?.meta['promoted-max'] ?? '1';
   const places = listed(plannedNodes(lookup, member.top, 'Promoted'));
-  return plainCause(t`promotion is preferred on ${places} (scores: ${scores}), and promoted-max is ${max}`, {
+  const setting = lookup.nameOf('promoted-max');
+  return plainCause(t`promotion is preferred on ${places} (scores: ${scores}), and ${setting} is ${max}`, {
     remedy: moveRemedy(lookup, member, loser.node, 'Promoted'),
     isWeighed: true,
   });
