@@ -1,5 +1,5 @@
 /** Simulates the effect of a single action on the model. */
-import { type EndedOperation, forgetFailures } from '../history/record-result.ts';
+import { type EndedOperation, forgetFailures, isKeptFailure } from '../history/record-result.ts';
 import { judgeResult } from '../history/result-meaning.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import { stripInstance } from '../model/names.ts';
@@ -80,6 +80,7 @@ const withoutHistory = (model: ClusterModel, action: GraphAction): ClusterModel 
   history: model.history.filter((entry) => !isOfAction(entry, action)),
 });
 
+/** The last failure stays, because it may be the only evidence that an unmanaged resource has crashed. */
 const withoutRecurring = (model: ClusterModel, action: GraphAction): ClusterModel => ({
   ...model,
   history: model.history.map((entry) =>
@@ -87,7 +88,8 @@ const withoutRecurring = (model: ClusterModel, action: GraphAction): ClusterMode
       ? {
           ...entry,
           operations: entry.operations.filter(
-            (record) => record.operation !== action.operation || record.intervalMs !== action.intervalMs,
+            (record) =>
+              isKeptFailure(record) || record.operation !== action.operation || record.intervalMs !== action.intervalMs,
           ),
         }
       : entry,
