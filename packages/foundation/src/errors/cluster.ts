@@ -345,7 +345,7 @@ export const CLUSTER_ERRORS = {
   NYX_CLUSTER_ALERT_UNDELIVERED: {
     meaning: 'An alert could not be delivered. It is queued and retried for one day.',
     remedy:
-      'Check that the node can reach the recipient, and its address in `nyxctl config show`. To correct a secret, use `nyxctl secret set NAME`. Then run: [[nyxctl alert test ALERT]]',
+      'Check that the node can reach the recipient. Its address is in `nyxctl config show`, or in the secret named there. To correct a secret, use `nyxctl secret set NAME`. Then run, with the name of the alert: [[nyxctl alert test ALERT]]',
   },
   NYX_CLUSTER_DATA_FROZEN: {
     meaning:
