@@ -87,8 +87,12 @@ function runningMonitors({ resource, node, operations }: Scheduler.ResourceHisto
   const ends = operations.filter(({ operation }) => operation === 'start' || operation === 'stop');
   return operations
     .filter(
-      ({ intervalMs, status, callId }) =>
-        intervalMs > 0 && status === 'done' && ends.every((end) => end.callId < callId),
+      ({ id, intervalMs, status, callId }) =>
+        // The record of the last failure outlasts its monitor.
+        intervalMs > 0 &&
+        status === 'done' &&
+        !id.endsWith('_last_failure_0') &&
+        ends.every((end) => end.callId < callId),
     )
     .map(({ intervalMs }) => ({ verb: 'monitor', detail: String(intervalMs), resource, node }));
 }
