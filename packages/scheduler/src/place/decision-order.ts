@@ -115,16 +115,18 @@ function pointingBack(link: Link, ranks: DecisionOrder['ranks']): Link | readonl
 
 /**
  * Instances that must move come first, then stopped ones, each with the fewest choices first. Those that can stay come last, so
- * that they move only for a node that is left over, and the one with the lowest score does.
+ * that they move only for a node that is left over, and the one with the lowest score does. One that the current transition
+ * has stopped comes before them, so that a later plan completes its move instead of moving another.
  */
 function unitsInOrder({ units }: Placeable): readonly Unit[] {
   if (units.length === 1) return units;
   const keyed = units.map((unit) => {
     const { members, ratings, currentNode } = unit;
     const ownScores = currentNode ? (ratings[currentNode.index] ?? []).flatMap(({ preferences }) => preferences) : [];
+    const staying = members.some(({ isJustStopped }) => isJustStopped) ? 3 : 4;
     return {
       unit,
-      stage: members[0]?.isFixed ? 0 : currentNode ? 3 : members[0]?.activeOn.length ? 1 : 2,
+      stage: members[0]?.isFixed ? 0 : currentNode ? staying : members[0]?.activeOn.length ? 1 : 2,
       measure: currentNode
         ? ownScores.reduce((sum, { score }) => sum + score, 0)
         : ratings.filter(([first]) => first?.bans.length === 0).length,

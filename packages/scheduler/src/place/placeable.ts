@@ -49,6 +49,8 @@ export interface Member {
   readonly id: string;
   /** Where the member is, or was until the current transition stopped it. */
   readonly activeOn: readonly PlacementNode[];
+  /** True if the current transition has stopped the member. */
+  readonly isJustStopped: boolean;
   /** True if the cluster does not control the member. It stays where it is, whatever is decided. */
   readonly isFixed: boolean;
   readonly isBlocked: boolean;

@@ -57,7 +57,7 @@ function promotionsOf({ id, units }: ResourcePlaceable, maximum: number): readon
     currentNode: PlacementNode | null,
     isFixed: boolean,
   ): Unit => ({
-    members: [{ id, activeOn, isFixed, isBlocked: false, utilization: new Map() }],
+    members: [{ id, activeOn, isJustStopped: false, isFixed, isBlocked: false, utilization: new Map() }],
     ratings: [],
     currentNode,
   });

@@ -53,11 +53,14 @@ export const failureBans = ({ bans }: ObservedSlot, { name }: PlacementNode, rol
 export function ratingsOf(facts: Facts, members: readonly SlotMember[]): readonly (readonly Rating[])[] {
   const located = members.map(({ slot }) => namesOf(slot).flatMap((id) => facts.locations.get(id) ?? []));
   const neutral = members.map(() => NEUTRAL);
+  const blocked = members.findLast(({ isBlocked, activeOn }) => isBlocked && activeOn.length > 0);
   return facts.nodes.map((node) => {
     const ratings = members.map((member, index) => {
       if (member.isFixed) return fixedRating(member, node);
       const locations = locationsOn(located[index] ?? [], node);
       const bans = bansOf(facts, member, node, locations);
+      if (blocked && index < members.indexOf(blocked) && isKeptFrom(node, member, blocked))
+        bans.push({ kind: 'unmanaged', source: blocked.id });
       const preferences = preferencesOf(facts, member, node, locations, index === 0);
       return bans.length + preferences.length === 0 ? NEUTRAL : { bans, preferences };
     });
@@ -78,6 +81,10 @@ const isForRunning = ({ role }: Location): boolean => role !== 'Promoted' && rol
 const fixedRating = ({ id, activeOn }: Member, node: RatedNode): Rating =>
   activeOn.includes(node) ? NEUTRAL : { bans: [{ kind: 'unmanaged', source: id }], preferences: [] };
 
+/** A member cannot stop under a blocked later one. Another node would be reserved for nothing, and might displace a resource. */
+const isKeptFrom = (node: PlacementNode, { activeOn, isJustStopped }: Member, blocked: Member): boolean =>
+  !isJustStopped && !activeOn.includes(node) && activeOn.some((each) => blocked.activeOn.includes(each));
+
 const toleratesBadHealth = ({ meta }: Slot): boolean => metaFlag(meta, 'allow-unhealthy-nodes', false);
 
 function bansOf(
@@ -85,7 +92,7 @@ function bansOf(
   { slot, observed }: SlotMember,
   node: RatedNode,
   locations: readonly Location[],
-): readonly Ban[] {
+): Ban[] {
   const bans: Ban[] = [];
   if (!node.isAvailable) bans.push({ kind: 'unavailable', source: node.name });
   if (slot.targetRole === 'Stopped') bans.push({ kind: 'target-role', source: slot.targetRole });

@@ -42,6 +42,7 @@ export function resourcePlaceables(
         slot,
         observed,
         activeOn: activeOn.flatMap((name) => nodeNamed.get(name) ?? []),
+        isJustStopped: activeOn.length > 0 && nodeNamesOf(observed).length === 0,
         isFixed: isFixed(observed),
         isBlocked: observed.isBlocked,
         utilization: countsCapacity ? slot.utilization : NO_UTILIZATION,

@@ -91,6 +91,19 @@ check('bans and scores', [
     { ...AB, now: '|', constraints: [locate('g', 'n2', 50)], more: { justStopped: [{ resource: 'b', node: 'n1' }] } },
     'a b |',
   ],
+  ...(['n2', 'n3'] as const).map(
+    (node): Row => [
+      `the instance that was just stopped on ${node} completes its move, and the other one stays`,
+      {
+        nodes: 3,
+        resources: [clone('c', { 'clone-max': '2' })],
+        now: node === 'n2' ? '| | c' : '| c |',
+        constraints: [locate('c', 'n1', 500)],
+        more: { justStopped: [{ resource: 'c', node }] },
+      },
+      node === 'n2' ? 'c |  | c' : 'c | c |',
+    ],
+  ),
   [
     'a group that has begun to start elsewhere does not turn back',
     {
@@ -299,6 +312,16 @@ check('resources that the cluster does not control', [
       constraints: [separate('web', 'db')],
     },
     'db web',
+  ],
+  [
+    'a member that a blocked one keeps on its node displaces nothing elsewhere',
+    {
+      nodes: [{ standby: true }, {}],
+      resources: [group('g', ['a', blocking('b')]), 'web'],
+      now: 'a b! | web',
+      constraints: [separate('web', 'g')],
+    },
+    'b | web',
   ],
   [
     'a blocked resource still repels',

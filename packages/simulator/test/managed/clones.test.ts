@@ -57,6 +57,21 @@ describe('a clone', () => {
     expect(cluster.log.findIndex((line) => line.startsWith(`fenced ${lost}`))).toBeLessThan(next);
   });
 
+  it.each([
+    ['a clone', 'cache', cache('instances: 2')],
+    ['a cloned group', 'pair', `pair: { clone: { instances: 2 }, group: { cache: ${DUMMY}, front: ${DUMMY} } }`],
+  ])('moves one instance of %s to a free node, and does not restart the other', (_, resource, clone) => {
+    const cluster = withClone(clone, { isUnjudged: true });
+    for (let moves = 0; moves < 3; moves++) {
+      const node = ['node-1', 'node-2', 'node-3'].find((each) => !nodesOf(cluster, 'cache').includes(each)) ?? '';
+      const before = cluster.log.length;
+      cluster.ask('node-1', { type: 'move', resource, node });
+      cluster.settle();
+      const changes = cluster.log.slice(before).filter((line) => line.includes(' cache '));
+      expect(changes).toEqual([expect.stringMatching(/^stop cache /), `start cache ${node}`]);
+    }
+  });
+
   it('can be moved only if there is a free node', () => {
     const everywhere = withClone(cache());
     const move = { type: 'move', resource: 'cache', node: null } as const;
