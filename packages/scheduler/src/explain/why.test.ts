@@ -1,6 +1,7 @@
 /** Tests that `why` and `why-not` give the reason that an operator would give, on the two-node reference cluster. */
 import { describe, expect, it } from 'vitest';
 import { dummy, MEMBERS, member, runningOn, serviceOn, stoppedOn, twoNodes } from '../../test/models.ts';
+import { ban, colocate, modelOf, promotable } from '../../test/placement/sketch.ts';
 import { addScores, type ClusterModel, why, whyNot } from '../index.ts';
 import type { WhyAnswer } from './reasons.ts';
 
@@ -206,6 +207,17 @@ describe('a choice that a dependent decides', () => {
     expect(whyNot(withDependent(1_000_000, -1_000_000), 'db', 'nyx-primary').sentence).toBe(
       'db could run on nyx-primary, but it will start on nyx-secondary',
     );
+  });
+
+  it('does not deny the failover of a second volume, which follows the first', () => {
+    const model = modelOf({
+      nodes: 3,
+      resources: [promotable('one'), promotable('two'), 'app'],
+      now: 'one* two* app | one two | one two',
+      scores: { one: [10, 10, 10], two: [10, 10, 10] },
+      constraints: [colocate('app', 'promoted one'), colocate('app', 'promoted two'), ban('app', 'n2')],
+    });
+    expect(why(model, 'two').sentence).toBe('two is promoted on n1 and unpromoted on n2 and n3');
   });
 
   it('names the resource and the node of a score that a separated dependent would get', () => {

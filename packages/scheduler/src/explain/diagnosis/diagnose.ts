@@ -106,6 +106,10 @@ function placed(
     : problemDiagnosis(t`${outcome}, and cannot fail over to any other node`, [...kept.values()].flat());
 }
 
+/** True if only a dependent's other primary, such as a second volume, keeps the promotion off the node. That one can move too. */
+const followsOtherPrimary = ({ promotion }: ResourceAssignment): boolean =>
+  promotion?.bans.length === 0 && promotion.lostBy?.loss?.bans.every(({ kind }) => kind === 'colocation') === true;
+
 /**
  * Diagnoses a running clone. It should run on every node, and a promotable clone should have another node that could be
  * promoted.
@@ -120,7 +124,8 @@ function clonePlaced(
   const promoted = plannedNodes(lookup, clone, 'Promoted');
   const others = allNodes(lookup).filter((node) => !promoted.includes(node));
   const unfit = promoted.length === 0 ? [] : others.map((node) => whyNotPromoted(lookup, clone, node));
-  if (unfit.length > 0 && unfit.every((causes) => hardCauses(causes).length > 0)) {
+  const isFollower = lookup.members(clone).some(followsOtherPrimary);
+  if (unfit.length > 0 && !isFollower && unfit.every((causes) => hardCauses(causes).length > 0)) {
     return problemDiagnosis(t`${outcome}, and cannot be promoted on any other node`, unfit.flat());
   }
   const causes = missing.flatMap((node) => kept.get(node) ?? []);

@@ -81,7 +81,7 @@ function banCauses(lookup: PlanIndex, question: Question, ban: Ban): readonly Ca
     case 'target-role':
       return [stoppedOnPurpose(lookup, member.resource)];
     case 'unmanaged':
-      return whyUnmanaged(lookup, lookup.members(source)[0] ?? member);
+      return heldBy(lookup, question, lookup.members(source)[0] ?? member);
     case 'failures': {
       const failure = source === 'failed-promotion' ? failureOn(lookup, member.resource, node) : null;
       return orRecorded(
@@ -130,6 +130,14 @@ function banCauses(lookup: PlanIndex, question: Question, ban: Ban): readonly Ca
     default:
       return assertNever(kind, 'unhandled kind of ban');
   }
+}
+
+/** `holder` is the member itself, or another member of its group. */
+function heldBy(lookup: PlanIndex, { member, role }: Question, holder: ResourceAssignment): readonly Cause[] {
+  const behind = whyUnmanaged(lookup, holder);
+  if (role !== null || holder.resource === member.resource) return behind;
+  const [dependent, nodes] = [stripInstance(holder.resource), listed(member.currentNodes)];
+  return [plainCause(t`${dependent} needs it on ${nodes} and cannot be stopped`, { behind })];
 }
 
 function negativeTotalCauses(
