@@ -17,6 +17,14 @@ export const INTENDED_DIFFERENCES: Readonly<Record<string, IntendedDifference>> 
     guide: 'A resource stops during maintenance mode',
     lines: ['db on A: Nyx start; Pacemaker failed monitor, stop, start'],
   },
+  'on-fail-block': {
+    guide: 'A prerequisite is blocked',
+    lines: [
+      'final state: Nyx app on A, db on A, web on A; Pacemaker db on A',
+      'app on A: Nyx nothing; Pacemaker stop',
+      'web on A: Nyx nothing; Pacemaker stop',
+    ],
+  },
   'start-fails-everywhere': {
     guide: 'A move leaves no constraint',
     lines: [
