@@ -345,6 +345,7 @@ const mount = (title: string, rest: Omit<Behaviour, 'title' | 'agent' | 'look'>)
 });
 const BIND = { device: '$FIXTURE/source', directory: '$FIXTURE/target', fstype: 'none', options: 'bind' };
 const MEMORY = { device: 'tmpfs', directory: '$FIXTURE/target', fstype: 'tmpfs', options: 'size=1m' };
+const OWN_SOURCE = sh('mount -t tmpfs source $FIXTURE/source');
 const SLEEPER = 'sleep 600 >/dev/null 2>&1 &';
 /** Starts a process in a new mount namespace, where it first runs `command`. */
 const inOtherNamespace = (propagation: 'private' | 'slave', command = 'true'): Step =>
@@ -411,7 +412,8 @@ const MOUNT_ROWS: readonly Behaviour[] = [
   }),
   mount('another file system is mounted over it', {
     parameters: BIND,
-    steps: ['start', sh('mount -t tmpfs over $FIXTURE/target'), 'stop', 'monitor'],
+    // The script signals every user of the source's file system, so the source must not share one with the test.
+    steps: [OWN_SOURCE, 'start', sh('mount -t tmpfs over $FIXTURE/target'), 'stop', 'monitor'],
     exitCodes: [0, 0, 7],
     handsOver: true,
   }),
@@ -430,7 +432,8 @@ const MOUNT_ROWS: readonly Behaviour[] = [
   mount('a bind mount is in use, and other users of its file system survive', {
     parameters: BIND,
     steps: [
-      sh(`mount -t tmpfs var $FIXTURE/source; cd $FIXTURE/source; ${SLEEPER}`),
+      OWN_SOURCE,
+      sh(`cd $FIXTURE/source; ${SLEEPER}`),
       'start',
       sh('cd $FIXTURE/target; sleep 601 >/dev/null 2>&1 &'),
       'stop',
