@@ -61,6 +61,7 @@ function compileResource(context: SettingsContext, discovery: Discovery, definit
   const members = primitivesIn(content).map((primitive): Slot => {
     const meta = { ...inherited, ...primitive.meta };
     return {
+      ...slotSettings(context, primitive, meta, clone),
       id: primitive.id,
       primitive,
       top: definition.id,
@@ -68,7 +69,6 @@ function compileResource(context: SettingsContext, discovery: Discovery, definit
       instance: null,
       discoverableOn: discovery(primitive, meta, [definition.id, content.id]),
       isRemoved: false,
-      ...slotSettings(context, primitive, meta, clone),
     };
   });
   return { definition, clone, members };

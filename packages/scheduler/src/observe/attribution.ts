@@ -28,19 +28,21 @@ export function attributeHistory(model: ClusterModel, resources: readonly Compil
     const own = claim(slot, slot.id);
     return { slot, own, shared: own };
   };
-  const configured = resources.flatMap(({ clone, members }) => {
+  const slotsOf = ({ clone, members }: CompiledResource): readonly ReportedSlot[] => {
     if (clone === null) return members.map(byName);
     const names = members.map(({ id }) => namesOf.get(id) ?? []);
     if (clone.isUnique) return uniqueInstances(clone, members, names.flat()).map(byName);
     const reports = members.map((member, index) => (names[index] ?? []).flatMap((name) => claim(member, name)));
     return anonymousInstances(clone, members, reports);
-  });
+  };
+  const configured: ReportedSlot[] = [];
+  for (const resource of resources) for (const reported of slotsOf(resource)) configured.push(reported);
   const removed = [...unclaimed].flatMap((name) => {
     const agent = agentOf(entries.get(name) ?? []);
     return agent ? byName(removedSlot(model, name, agent)) : [];
   });
-  const { kept = [], surplus = [] } = Object.groupBy(configured, ({ slot }) => (slot.isRemoved ? 'surplus' : 'kept'));
-  return [...kept, ...surplus, ...removed];
+  const surplus = configured.filter(({ slot }) => slot.isRemoved);
+  return [...configured.filter(({ slot }) => !slot.isRemoved), ...surplus, ...removed];
 }
 
 /** Without an agent, nothing can be done about a removed resource. The manager names it wherever the resource may run. */

@@ -28,6 +28,7 @@ export function failureEffects(
   const bans: FailureBan[] = [];
   const obsoleteFailures: ObsoleteFailure[] = [];
   const failed = reports.filter(({ failures, failCounts }) => failures.length + failCounts.length > 0);
+  if (failed.length === 0) return { bans, obsoleteFailures };
   for (const [{ name }, here] of Map.groupBy(failed, ({ node }) => node)) {
     const node = nodes.get(name);
     if (!node) continue;

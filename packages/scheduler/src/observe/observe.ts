@@ -42,7 +42,7 @@ export function observe(written: ClusterModel): ObservedCluster {
       control: lacksFencing && control === 'managed' ? 'unmanaged' : control,
       isBlocked,
       migration,
-      bans: [...common.bans, ...multipleActiveBans(each)],
+      bans: each.isMultipleActive ? [...common.bans, ...multipleActiveBans(each)] : common.bans,
       promotionScores: common.promotionScores,
     });
   }
@@ -116,12 +116,8 @@ function commonFacts(
     const found = recordsOf(model, node, slot, report);
     records.set(node.name, isAnonymous ? { ...found, definition: null, monitors: [] } : found);
   }
-  return {
-    knownOn,
-    records,
-    promotionScores: promotionScoresOf(nodes, slot, reports),
-    ...failureEffects(model, nodes, slot, reports),
-  };
+  const { bans, obsoleteFailures } = failureEffects(model, nodes, slot, reports);
+  return { knownOn, records, promotionScores: promotionScoresOf(nodes, slot, reports), bans, obsoleteFailures };
 }
 
 /** Adds the details of the node on which an instance of an anonymous clone is active. */

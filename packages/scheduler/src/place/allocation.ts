@@ -46,7 +46,7 @@ export class Allocation {
   readonly #decisionOrder: DecisionOrder;
   readonly #positions = new Map<Unit, OnNode | null>();
   readonly #decided = new Map<Placeable, number>();
-  readonly #present = new Map<Placeable, Map<PlacementNode, Set<Unit>>>();
+  readonly #present = new Map<Placeable, Set<Unit>[]>();
   readonly #loads = new Map<PlacementNode, Load>();
 
   constructor(decisionOrder: DecisionOrder) {
@@ -73,7 +73,7 @@ export class Allocation {
 
   /** Returns the units of the placeable that are on the node, wait there, or have a member there that cannot be moved. */
   unitsOn(placeable: Placeable, node: PlacementNode): ReadonlySet<Unit> {
-    return this.#present.get(placeable)?.get(node) ?? NO_UNITS;
+    return this.#present.get(placeable)?.[node.index] ?? NO_UNITS;
   }
 
   loadOn(node: PlacementNode): Load {
@@ -99,13 +99,9 @@ export class Allocation {
     const position = this.positionOf(unit);
     const node = position === 'waiting' ? unit.currentNode : position?.node;
     const mark = (where: PlacementNode): void => {
-      const units = obtain(
-        obtain(this.#present, placeable, () => new Map()),
-        where,
-        () => new Set<Unit>(),
-      );
-      if (sign === 1) units.add(unit);
-      else units.delete(unit);
+      const byNode = obtain(this.#present, placeable, () => []);
+      if (sign === 1) byNode[where.index] = (byNode[where.index] ?? new Set<Unit>()).add(unit);
+      else byNode[where.index]?.delete(unit);
     };
     for (const { isFixed, activeOn } of unit.members) if (isFixed) activeOn.forEach(mark);
     if (!node || position === null) return;

@@ -40,7 +40,8 @@ export function choiceOf({ members }: Unit, { fits, forecasts, chosen, lostBy }:
 
 /** Most units affect no other, and `flatMap` is slow. */
 function preferencesOf(ratings: Fit['ratings'], outcomes: readonly Outcome[] | undefined): readonly Preference[] {
-  if (!outcomes) return ratings.flatMap(({ preferences }) => preferences);
+  if (!outcomes)
+    return ratings.length === 1 && ratings[0] ? ratings[0].preferences : ratings.flatMap((each) => each.preferences);
   return outcomes.length === 1 && outcomes[0] ? outcomes[0].weighed : outcomes.flatMap(({ weighed }) => weighed);
 }
 

@@ -38,11 +38,11 @@ function* testsOf(comparison: Comparison): Generator<Test> {
   });
   const total = (pick: (outcome: Outcome) => readonly Preference[]) => (forecast: Forecast) =>
     forecast.outcomes.reduce((sum, outcome) => sum + sumOf(pick(outcome)), 0);
-  const losses = possibleLosses(comparison);
+  const losses = affected.length === 1 && placeable.parts.length === 1 ? [] : possibleLosses(comparison);
   // Most units have only finite scores, and skip the tests for the others.
   const hasStrong = forecasts.some(({ outcomes }) => outcomes.some(({ weighed }) => weighed.some(isStrong)));
 
-  yield* losses.filter(({ criterion }) => criterion === 'dependents');
+  for (const test of losses) if (test.criterion === 'dependents') yield test;
   if (hasStrong) {
     const isMoved = forecasts.some(({ outcomes }) =>
       outcomes.some(({ weighed }, index) => affected[index]?.isOfService && weighed.some(isMove)),
@@ -54,7 +54,7 @@ function* testsOf(comparison: Comparison): Generator<Test> {
   }
   if (placeable.perNode > 1) yield own('spread', ({ fit }) => -siblingCount(context, placeable, unit, fit.node));
   if (hasStrong) yield* preferenceTests(comparison, 'must-prefer', isMustPrefer);
-  yield* losses.filter(({ criterion }) => criterion === 'others');
+  for (const test of losses) if (test.criterion === 'others') yield test;
   yield own(
     'score',
     total(({ weighed }) => weighed),
@@ -62,7 +62,7 @@ function* testsOf(comparison: Comparison): Generator<Test> {
   for (const [index, each] of affected.entries()) {
     yield { criterion: 'stay', resource: each.placeable.id, measure: ofOutcome(index, stayingIn) };
   }
-  yield* losses.filter(({ criterion }) => criterion === 'no-influence');
+  for (const test of losses) if (test.criterion === 'no-influence') yield test;
   yield own(
     'no-influence',
     total(({ minor }) => minor),
@@ -80,8 +80,8 @@ export function compare(comparison: Comparison): {
   let leading = comparison.forecasts;
   for (const { criterion, resource, measure, loss } of leading.length > 1 ? testsOf(comparison) : []) {
     const values = leading.map(measure);
-    const highest = values.reduce((most, value) => Math.max(most, value));
-    if (values.every((value) => value === highest)) continue;
+    const highest = Math.max(...values);
+    if (Math.min(...values) === highest) continue;
     const plain = { criterion, resource, loss: null };
     leading.forEach((forecast, index) => {
       if (values[index] !== highest) lostBy.set(forecast.fit.node, loss ? { ...plain, loss: loss(forecast) } : plain);

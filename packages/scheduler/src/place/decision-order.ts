@@ -36,12 +36,10 @@ function stickinessOf({ units: [unit] }: Placeable): number {
 /** `placeables` are in configuration order, which decides last. */
 export function decisionOrderOf(placeables: readonly Placeable[], written: readonly Link[]): DecisionOrder {
   const links = new Links(written);
-  const byUrgency = placeables.toSorted(
-    (left, right) =>
-      ownPriority(right) - ownPriority(left) ||
-      Number(canStay(right)) - Number(canStay(left)) ||
-      stickinessOf(right) - stickinessOf(left),
-  );
+  const byUrgency = placeables
+    .map((each) => ({ each, priority: ownPriority(each), stays: Number(canStay(each)), sticks: stickinessOf(each) }))
+    .sort((left, right) => right.priority - left.priority || right.stays - left.stays || right.sticks - left.sticks)
+    .map(({ each }) => each);
   const services = servicesOf(byUrgency, links);
   const serviceOf = (placeable: Placeable): ReadonlySet<Placeable> => services.get(placeable) ?? new Set([placeable]);
   const sorted = afterPrimaries(byUrgency, serviceOf, links);
@@ -67,6 +65,8 @@ function servicesOf(placeables: readonly Placeable[], links: Links): ReadonlyMap
   return services;
 }
 
+const primaryOf = ({ primary }: Link): Placeable => primary;
+
 /**
  * A service comes after everything that any of its parts refers to, so that its first decision knows where the rest can run.
  * Each further sort changes the order only within cycles: there, stronger links prevail over weaker ones.
@@ -76,15 +76,14 @@ function afterPrimaries(
   serviceOf: (placeable: Placeable) => ReadonlySet<Placeable>,
   links: Links,
 ): readonly Placeable[] {
+  if (links.isEmpty) return placeables;
   const partsOf = Map.groupBy(placeables, serviceOf);
   const services = prerequisitesFirst([...partsOf.keys()], (service) =>
     [...service].flatMap((part) => links.toPrimaries(part).map(({ primary }) => serviceOf(primary))),
   );
   return [() => true, isMandatory, isNeed, ({ kind }: Link) => kind === 'instance'].reduce<readonly Placeable[]>(
     (order, counts: (link: Link) => boolean) =>
-      prerequisitesFirst(order, (placeable) =>
-        links.toPrimaries(placeable).flatMap((link) => (counts(link) ? link.primary : [])),
-      ),
+      prerequisitesFirst(order, (placeable) => links.toPrimaries(placeable).filter(counts).map(primaryOf)),
     services.flatMap((service) => partsOf.get(service) ?? []),
   );
 }

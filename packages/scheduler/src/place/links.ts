@@ -58,6 +58,10 @@ export class Links {
     this.#byPrimary = Map.groupBy(links, ({ primary }) => primary);
   }
 
+  get isEmpty(): boolean {
+    return this.#byDependent.size === 0;
+  }
+
   toPrimaries(dependent: Placeable): readonly Link[] {
     return this.#byDependent.get(dependent) ?? NONE;
   }
@@ -68,10 +72,10 @@ export class Links {
 
   /** Returns the placeables that share a joining link with this one. */
   partners(placeable: Placeable): readonly Placeable[] {
-    return [
-      ...this.toPrimaries(placeable).flatMap((link) => (isJoining(link) ? link.primary : [])),
-      ...this.toDependents(placeable).flatMap((link) => (isJoining(link) ? link.dependent : [])),
-    ];
+    const partners: Placeable[] = [];
+    for (const link of this.toPrimaries(placeable)) if (isJoining(link)) partners.push(link.primary);
+    for (const link of this.toDependents(placeable)) if (isJoining(link)) partners.push(link.dependent);
+    return partners;
   }
 }
 

@@ -29,7 +29,12 @@ export function place({ model, slots, observation }: ObservedCluster): ReadonlyM
   );
   const facts = { model, nodes, locations, exclusive };
   const resources = resourcePlaceables(facts, slots, observation);
-  const placeables = resources.flatMap((resource) => [resource, promotedRole(facts, resource) ?? []].flat());
+  const placeables: Placeable[] = [];
+  for (const resource of resources) {
+    const role = promotedRole(facts, resource);
+    placeables.push(resource);
+    if (role) placeables.push(role);
+  }
   const decisionOrder = decisionOrderOf(placeables, linksBetween(placeables, compileAffinities(model, slots)));
   const decideAll = (disregarded: Context['disregarded']): Round => {
     const context = {
@@ -79,11 +84,10 @@ function movesInVain({ context: { allocation }, choices }: Round): Context['disr
 /** In a cycle, a unit is placed before its primary. If the primary has not joined it, the unit and its dependents get no node. */
 function withdrawUnfounded(context: Context, choices: Map<Unit, Choice>): void {
   const { allocation, links, ranks } = context;
-  const isEarly = (placeable: Placeable, position: number): boolean =>
-    links.toPrimaries(placeable).some(({ primary }) => (ranks.get(primary)?.position ?? 0) > position);
-  const doubtful = new Set(
-    [...ranks].flatMap(([placeable, { position }]) => (isEarly(placeable, position) ? placeable : [])),
-  );
+  const positionOf = (placeable: Placeable): number => ranks.get(placeable)?.position ?? 0;
+  const isEarly = (placeable: Placeable): boolean =>
+    links.toPrimaries(placeable).some(({ primary }) => positionOf(primary) > positionOf(placeable));
+  const doubtful = new Set(context.placeables.filter(isEarly));
   for (const placeable of doubtful) {
     doubtful.delete(placeable);
     for (const unit of placeable.units) {

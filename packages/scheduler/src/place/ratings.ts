@@ -25,9 +25,8 @@ export interface SlotMember extends Member {
 }
 
 /** Returns the IDs by which a constraint can name the slot, the outermost first. */
-export const namesOf = ({ top, group, primitive }: Slot): readonly string[] => [
-  ...new Set([top, group ?? top, primitive.id]),
-];
+export const namesOf = ({ top, group, primitive }: Slot): readonly string[] =>
+  top === primitive.id ? [top] : group === null || group === top ? [top, primitive.id] : [top, group, primitive.id];
 
 export const locationBan = ({ constraint: { id, origin } }: Location): Ban => ({
   kind: 'location',
@@ -51,7 +50,7 @@ export const failureBans = ({ bans }: ObservedSlot, { name }: PlacementNode, rol
 
 /** Returns the ratings of the members of one primitive, group or clone instance, by the index of the node. */
 export function ratingsOf(facts: Facts, members: readonly SlotMember[]): readonly (readonly Rating[])[] {
-  const located = members.map(({ slot }) => namesOf(slot).flatMap((id) => facts.locations.get(id) ?? []));
+  const located = members.map(({ slot }) => namesOf(slot).map((id) => facts.locations.get(id)));
   const neutral = members.map(() => NEUTRAL);
   const blocked = members.findLast(({ isBlocked, activeOn }) => isBlocked && activeOn.length > 0);
   return facts.nodes.map((node) => {
@@ -69,9 +68,10 @@ export function ratingsOf(facts: Facts, members: readonly SlotMember[]): readonl
   });
 }
 
-function locationsOn(located: readonly LocationsByNode[], { name }: PlacementNode): readonly Location[] {
+function locationsOn(located: readonly (LocationsByNode | undefined)[], { name }: PlacementNode): readonly Location[] {
   const locations: Location[] = [];
-  for (const byNode of located) for (const each of byNode.get(name) ?? []) if (isForRunning(each)) locations.push(each);
+  for (const byNode of located)
+    for (const each of byNode?.get(name) ?? []) if (isForRunning(each)) locations.push(each);
   return locations;
 }
 

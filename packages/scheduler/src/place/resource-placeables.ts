@@ -31,7 +31,7 @@ export function resourcePlaceables(
   const stoppedOn = Map.groupBy(facts.model.justStopped ?? [], ({ resource }) => resource);
   const countsCapacity = facts.model.options.placementStrategy !== 'default';
   return facts.model.resources.map(({ id }) => {
-    const instances = [...Map.groupBy(slotsOf.get(id) ?? [], ({ instance }) => instance?.number).values()].map((own) =>
+    const instances = instancesIn(slotsOf.get(id) ?? []).map((own) =>
       own.map((slot) => ({ slot, observed: observedSlot(observation, slot) })),
     );
     const own = instances[0]?.map(({ slot }) => slot) ?? [];
@@ -41,7 +41,7 @@ export function resourcePlaceables(
         id: slot.id,
         slot,
         observed,
-        activeOn: activeOn.flatMap((name) => nodeNamed.get(name) ?? []),
+        activeOn: activeOn.map((name) => nodeNamed.get(name)).filter((node) => node !== undefined),
         isJustStopped: activeOn.length > 0 && nodeNamesOf(observed).length === 0,
         isFixed: isFixed(observed),
         isBlocked: observed.isBlocked,
@@ -61,6 +61,9 @@ export function resourcePlaceables(
   });
 }
 
+const instancesIn = (slots: readonly Slot[]): readonly (readonly Slot[])[] =>
+  slots[0]?.instance === null ? [slots] : [...Map.groupBy(slots, ({ instance }) => instance?.number).values()];
+
 export const isFixed = ({ control, isBlocked }: ObservedSlot): boolean => control !== 'managed' || isBlocked;
 
 export function observedSlot(observation: Observation, { id }: Slot): ObservedSlot {
@@ -72,7 +75,8 @@ export function observedSlot(observation: Observation, { id }: Slot): ObservedSl
 function unitOf(facts: Facts, members: readonly SlotMember[]): ResourceUnit {
   const ratings = ratingsOf(facts, members);
   const isAllowed = ({ index }: PlacementNode): boolean => ratings[index]?.[0]?.bans.length === 0;
-  return { members, ratings, currentNode: members.flatMap(({ activeOn }) => activeOn).find(isAllowed) ?? null };
+  const currentNode = members.find(({ activeOn }) => activeOn.some(isAllowed))?.activeOn.find(isAllowed) ?? null;
+  return { members, ratings, currentNode };
 }
 
 /** The instances on a node beyond `perNode` cannot stay there. */

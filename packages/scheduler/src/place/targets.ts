@@ -27,24 +27,24 @@ export function targetsOf(
 ): ReadonlyMap<string, ExplainedTarget> {
   const promotions = new Map(context.placeables.flatMap((placeable) => promotionsIn(context, choices, placeable)));
   const decided = new Map<string, Decided>();
-  for (const unit of context.placeables.flatMap(({ units, promotes }) => (promotes ? [] : units))) {
-    const choice = choices.get(unit);
-    if (!choice) continue;
-    const { chosen } = choice;
-    const { isPromoted = false, promotion = null } = promotions.get(unit) ?? {};
-    for (const [member, candidates] of choice.candidates.entries()) {
-      const name = chosen && member < chosen.running ? chosen.node.name : null;
-      decided.set(unit.members[member]?.id ?? '', { node: name, isPromoted, candidates, promotion });
+  for (const { units, promotes } of context.placeables) {
+    for (const unit of promotes ? [] : units) {
+      const { chosen = null, candidates = [] } = choices.get(unit) ?? {};
+      const { isPromoted, promotion } = promotions.get(unit) ?? UNDECIDED;
+      candidates.forEach((own, member) => {
+        const node = chosen && member < chosen.running ? chosen.node.name : null;
+        decided.set(unit.members[member]?.id ?? '', { node, isPromoted, candidates: own, promotion });
+      });
     }
   }
-  return new Map(
-    slots.map((slot) => {
-      const own = decided.get(slot.id) ?? UNDECIDED;
-      const observed = observedSlot(observation, slot);
-      const target = isFixed(observed) ? presentTarget(slot, observed, own) : managedTarget(slot, own);
-      return [slot.id, { ...target, candidates: own.candidates, promotion: own.promotion }];
-    }),
-  );
+  const targets = new Map<string, ExplainedTarget>();
+  for (const slot of slots) {
+    const own = decided.get(slot.id) ?? UNDECIDED;
+    const observed = observedSlot(observation, slot);
+    const target = isFixed(observed) ? presentTarget(slot, observed, own) : managedTarget(slot, own);
+    targets.set(slot.id, { ...target, candidates: own.candidates, promotion: own.promotion });
+  }
+  return targets;
 }
 
 /** Gives the promotions on each node to its best instances. Each other instance gets the comparison that its node lost last. */

@@ -16,6 +16,7 @@ export function closure<Item>(start: Iterable<Item>, next: Next<Item>): Readonly
 export function prerequisitesFirst<Item>(items: readonly Item[], prerequisitesOf: Next<Item>): readonly Item[] {
   const edges: { readonly item: Item; readonly prerequisite: Item }[] = [];
   for (const item of items) for (const prerequisite of prerequisitesOf(item)) edges.push({ item, prerequisite });
+  if (edges.length === 0) return items;
   const positions = new Map(items.map((item, position) => [item, position]));
   const isKept = ({ item, prerequisite }: (typeof edges)[number]): boolean =>
     (positions.get(prerequisite) ?? 0) < (positions.get(item) ?? 0);

@@ -26,49 +26,57 @@ const DIGESTED: readonly ActionKind[] = ['probe', 'start', 'monitor', 'promote',
 
 /** The graph also gets the steps that only the waits name: barriers, and the probes that joining nodes owe. */
 export function graphOf(situation: Situation, listed: readonly Step[], waits: readonly Wait[]): TransitionGraph {
-  const steps = new Set(listed);
-  for (const { first, then } of waits) steps.add(first).add(then);
-  const actions = new Map<Step, GraphAction>();
-  for (const step of steps) actions.set(step, actionOf(situation, step, actions.size));
-  const edgesOf = (some: readonly Wait[]): readonly GraphEdge[] => {
+  const positions = new Map<Step, number>();
+  const actions: GraphAction[] = [];
+  const add = (step: Step): number => {
+    const known = positions.get(step);
+    if (known !== undefined) return known;
+    positions.set(step, actions.length);
+    return actions.push(actionOf(situation, step, actions.length)) - 1;
+  };
+  listed.forEach(add);
+  const numbered = waits.map(({ first, then, strength }) => ({ first: add(first), then: add(then), strength }));
+  const idOf = (position: number): string => actions[position]?.id ?? '';
+  const edgesOf = (some: readonly Wait<number>[]): readonly GraphEdge[] => {
+    const successors = new Map<number, Set<number>>();
+    for (const { first, then } of some) successors.set(first, (successors.get(first) ?? new Set<number>()).add(then));
     const edges: GraphEdge[] = [];
-    for (const [first, own] of Map.groupBy(some, (wait) => wait.first)) {
-      const { id } = entryOf(actions, first);
-      for (const then of new Set(own.map((wait) => wait.then)))
-        edges.push({ first: id, then: entryOf(actions, then).id });
-    }
+    for (const [first, thens] of successors)
+      for (const then of thens) edges.push({ first: idOf(first), then: idOf(then) });
     return edges;
   };
-  const { kept, dropped } = withoutCycles(waits);
-  return { actions: [...actions.values()], edges: edgesOf(kept), leftOut: edgesOf(dropped) };
+  // Waits that follow the order of the list form no cycle.
+  if (numbered.every(({ first, then }) => first < then)) return { actions, edges: edgesOf(numbered), leftOut: [] };
+  const { kept, dropped } = withoutCycles(numbered);
+  return { actions, edges: edgesOf(kept), leftOut: edgesOf(dropped) };
 }
 
 function actionOf(situation: Situation, step: Step, index: number): GraphAction {
   const { options } = situation.model;
   const { kind, slot, node, intervalMs = 0 } = step;
   const operation = step.operation ?? OPERATIONS[kind] ?? kind;
-  const action: GraphAction = {
+  const isRun = slot !== null && node !== null && step.state !== 'implied';
+  const settings = isRun ? settingsFor(situation, step, operation, slot, node) : null;
+  return {
     id: node === null ? `barrier_${index}` : `${nameOf(step, operation)}@${node}`,
     kind: step.state === 'implied' ? 'pseudo' : kind,
     operation,
     resource: slot?.id ?? null,
-    recordedAs: null,
+    recordedAs: settings?.recordedAs ?? null,
     node,
     intervalMs,
-    timeoutMs: kind === 'fence' ? options.fencingTimeoutMs : options.defaultOperationTimeoutMs,
+    timeoutMs: settings?.timeoutMs ?? (kind === 'fence' ? options.fencingTimeoutMs : options.defaultOperationTimeoutMs),
     expectedExitCode: step.expectedExitCode ?? 0,
     notify: step.notify ?? null,
     migrateSource: step.migration?.source ?? null,
     migrateTarget: step.migration?.target ?? null,
-    parameters: {},
-    meta: {},
-    digests: null,
+    parameters: settings?.parameters ?? {},
+    meta: settings?.meta ?? {},
+    digests: settings?.digests ?? null,
     inFlight: isInFlight(step),
-    failureIgnored: false,
+    failureIgnored: isRun && kind === 'notify',
     reason: step.reason,
   };
-  if (slot === null || node === null || step.state === 'implied') return action;
-  return Object.assign(action, settingsFor(situation, action, slot, node));
 }
 
 function nameOf({ kind, slot, notify, intervalMs = 0 }: Step, operation: string): string {
@@ -80,11 +88,11 @@ function nameOf({ kind, slot, notify, intervalMs = 0 }: Step, operation: string)
 /** Returns what the agent gets, and how the result is recorded. */
 function settingsFor(
   { model, observation }: Situation,
-  action: GraphAction,
+  { kind, intervalMs = 0 }: Step,
+  operation: string,
   slot: Slot,
   node: string,
-): Partial<GraphAction> {
-  const { kind, operation, intervalMs } = action;
+): Pick<GraphAction, 'recordedAs' | 'timeoutMs' | 'parameters' | 'meta' | 'digests'> {
   const { primitive } = slot;
   const { attributes } = entryOf(observation.nodes, node);
   const own = settingsOf(primitive, operation, intervalMs);
@@ -94,8 +102,7 @@ function settingsFor(
     recordedAs: recordedName(observation, slot, node),
     timeoutMs: timeoutMs ?? model.options.defaultOperationTimeoutMs,
     parameters: { ...parametersOn(model, primitive, attributes), ...own?.parameters },
-    meta: { ...slot.meta, ...own?.meta },
+    meta: own?.meta ? { ...slot.meta, ...own.meta } : slot.meta,
     digests: DIGESTED.includes(kind) ? digestsFor(model, primitive, attributes, operation, intervalMs) : null,
-    failureIgnored: kind === 'notify',
   };
 }

@@ -55,12 +55,10 @@ export const findDemand = (
 
 /** The placement's own demands are not listed: `slot-plan.ts` reads them from the target. */
 export function ownDemands(situation: Situation, state: SlotState): readonly Demand[] {
-  return [
-    ...withoutQuorum(situation.model, state),
-    ...state.copies.flatMap((copy) => [...ofCopy(state, copy), ...ofDefinition(situation, state, copy)]),
-    ...preconditions(situation, state),
-    ...awaitingProbes(state),
-  ];
+  const demands = [...withoutQuorum(situation.model, state)];
+  for (const copy of state.copies) demands.push(...ofCopy(state, copy), ...ofDefinition(situation, state, copy));
+  demands.push(...preconditions(situation, state), ...awaitingProbes(state));
+  return demands;
 }
 
 /** Returns what the loss of quorum takes from the slot, or `null` if the slot may keep its role. */
@@ -88,11 +86,11 @@ function ofCopy(state: SlotState, copy: ReachedCopy): readonly Demand[] {
   const isMultipleActive =
     copies.filter((each) => each.reach !== 'gone').length > 1 && migration?.stage !== 'sent' && !isExpected;
   const isLost = reach !== 'agent' && reach !== 'joining';
-  const hasForeignRole = role === 'Promoted' && target.role === 'Started';
-  return [
-    ...(isLost || isMultipleActive ? [due('stop', node)] : []),
-    ...[recovery, ending, hasForeignRole ? ('demote' as const) : null].flatMap((each) => (each ? due(each, node) : [])),
-  ];
+  const demands = isLost || isMultipleActive ? [due('stop', node)] : [];
+  if (recovery) demands.push(due(recovery, node));
+  if (ending) demands.push(due(ending, node));
+  if (role === 'Promoted' && target.role === 'Started') demands.push(due('demote', node));
+  return demands;
 }
 
 /** A copy whose agent or parameters have changed is restarted, unless its agent can reload them. */

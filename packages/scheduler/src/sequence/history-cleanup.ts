@@ -1,33 +1,26 @@
 /** Clears the failures that no longer count, and deletes the history of resources and agents that are no longer configured. */
 
-import type { SlotPlans } from './prerequisite.ts';
 import type { Situation } from './situation.ts';
 import type { SlotPlan } from './slot-plan.ts';
-import { entryOf, isInService, ownerOn, sharedName } from './slot-state.ts';
+import { entryOf, isInService, ownerOn } from './slot-state.ts';
 import { ofKind, onNode, planned, type SlotStep } from './step.ts';
 
-export function cleanupSteps(situation: Situation, plans: SlotPlans): readonly SlotStep[] {
+/** The slots in each list of `byName` share their entries in the history. */
+export function cleanupSteps(situation: Situation, byName: readonly (readonly SlotPlan[])[]): readonly SlotStep[] {
   const { slots, observation } = situation;
   const isUsable = (node: string): boolean => isInService(entryOf(observation.nodes, node));
-  const byId = new Map(slots.map((slot) => [slot.id, slot]));
   const failures = new Map(observation.obsoleteFailures.map((each) => [`${each.slot} ${each.node}`, each]));
-  const clearings = [...failures.values()]
+  const byId = new Map(failures.size === 0 ? [] : slots.map((slot) => [slot.id, slot]));
+  const steps = [...failures.values()]
     .filter(({ node }) => isUsable(node))
     .map(({ slot, node, reason }) => planned('clearFailCount', entryOf(byId, slot), node, reason));
-  const deletions = [...Map.groupBy(plans.values(), ({ state }) => sharedName(state.slot)).values()].flatMap(
-    (instances) =>
-      [...(instances[0]?.state.records.keys() ?? [])]
-        .filter((node) => isObsoleteOn(instances, node) && isUsable(node))
-        .map((node) => {
-          const owner = ownerOn(
-            situation,
-            instances.map(({ state }) => state.slot),
-            node,
-          );
-          return planned('deleteHistory', owner, node);
-        }),
-  );
-  return [...clearings, ...deletions];
+  for (const instances of byName)
+    for (const node of instances[0]?.state.records.keys() ?? []) {
+      if (!isObsoleteOn(instances, node) || !isUsable(node)) continue;
+      const sharing = instances.map(({ state }) => state.slot);
+      steps.push(planned('deleteHistory', ownerOn(situation, sharing, node), node));
+    }
+  return steps;
 }
 
 /** The history of a removed resource, or of another agent than the configured one, is needed only until that has stopped. */

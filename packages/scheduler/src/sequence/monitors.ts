@@ -7,17 +7,19 @@ import type { OperationRecord } from '../model/history.ts';
 import type { OperationModel, Role } from '../model/resource.ts';
 import type { ObservedNode } from '../observe/observation.ts';
 import { changeSince } from '../settings/digests.ts';
-import type { SlotPlans } from './prerequisite.ts';
 import type { Situation } from './situation.ts';
 import type { SlotPlan } from './slot-plan.ts';
 import { isInService, sharedName } from './slot-state.ts';
 import { ofKind, onNode, planned, type SlotStep } from './step.ts';
 
-export function monitorSteps(situation: Situation, plans: SlotPlans): readonly SlotStep[] {
+/** The slots in each list of `byName` share their entries in the history. */
+export function monitorSteps(situation: Situation, byName: readonly (readonly SlotPlan[])[]): readonly SlotStep[] {
   const nodes = [...situation.observation.nodes.values()].filter(isInService);
-  const steps = [...plans.values()].flatMap(({ state }) => ofKind(state.inFlight, 'monitor'));
-  for (const instances of Map.groupBy(plans.values(), ({ state }) => sharedName(state.slot)).values())
+  const steps: SlotStep[] = [];
+  for (const instances of byName) {
+    for (const { state } of instances) steps.push(...ofKind(state.inFlight, 'monitor'));
     for (const node of nodesToWatch(instances, nodes)) steps.push(...monitorsOn(situation, instances, node));
+  }
   return steps;
 }
 
@@ -70,7 +72,8 @@ function monitorsOn({ model }: Situation, instances: readonly SlotPlan[], node: 
 
   const running = monitored?.state.records.get(name)?.monitors ?? [];
   // A change ends the monitors on its node.
-  const changes = instances.flatMap(({ changes, migration }) => onNode([...changes, ...migration], name));
+  const changes: SlotStep[] = [];
+  for (const plan of instances) changes.push(...onNode(plan.changes, name), ...onNode(plan.migration, name));
   const isCurrent = (record: OperationRecord): boolean =>
     changes.length === 0 && changeSince(model, slot.primitive, attributes, record) === 'none';
   const isRunning = (monitor: OperationModel): boolean =>

@@ -9,11 +9,8 @@ import { entryOf } from './slot-state.ts';
 import { isInFlight, isPlanned, ofKind, onNode, ROLE_CHANGES, type SlotStep } from './step.ts';
 import type { Waits } from './waits.ts';
 
-export const stepsOf = ({ changes, migration, reloads }: SlotPlan): readonly SlotStep[] => [
-  ...changes,
-  ...migration,
-  ...reloads,
-];
+export const stepsOf = ({ changes, migration, reloads }: SlotPlan): readonly SlotStep[] =>
+  migration.length + reloads.length === 0 ? changes : [...changes, ...migration, ...reloads];
 
 /** The steps that make a slot active, or promoted, on a node. A live migration counts from its first half. */
 export const activationsOf = (plan: SlotPlan): readonly SlotStep[] =>
@@ -42,15 +39,17 @@ export function orderSlot(waits: Waits, plan: SlotPlan, others: readonly SlotSte
     // On the target of a live migration, a probe may find half of the resource, and a stop would abort the migration.
     const arriving = begun.filter((step) => step.kind === 'migrateTo' && step.migration?.target === node);
     const probes = onNode(state.probes, node);
-    waits.add('safety', [...onNode(begun, node), ...arriving], [...own, ...probes]);
-    waits.add('safety', probes, [...here, ...ofKind(own, 'monitor')]);
+    const [monitors, cancellations] = [ofKind(own, 'monitor'), ofKind(own, 'cancel')];
+    if (begun.length > 0) waits.add('safety', [...onNode(begun, node), ...arriving], [...own, ...probes]);
+    waits.add('safety', probes, [...here, ...monitors]);
     waits.add('safety', ofKind(down, 'demote'), ofKind(down, 'stop'));
-    waits.add('safety', ofKind(own, 'cancel'), here);
+    waits.add('safety', cancellations, here);
     // The history is what makes a recovery due, so it is forgotten only after the slot has gone down.
     waits.add('safety', down, forgetting);
     waits.add('precedence', forgetting, [...onNode(activations, node), ...probes]);
-    waits.add('safety', [...here, ...forgetting, ...ofKind(own, 'cancel')], ofKind(own, 'monitor'));
+    waits.add('safety', [...here, ...forgetting, ...cancellations], monitors);
   }
+  if (begun.length === 0) return;
   for (const probe of state.probes) {
     const before = begun.filter(({ node, migration: ends }) => node === probe.node || ends?.target === probe.node);
     waits.add('safety', before, [probe]);

@@ -15,7 +15,8 @@ import { orderRelations } from './order-relations.ts';
 import { clonesOf, orderClone, orderSlot, stepsOf } from './order-slots.ts';
 import type { Situation } from './situation.ts';
 import { planSlots } from './slot-plans.ts';
-import { slotStates } from './slot-state.ts';
+import { sharedName, slotStates } from './slot-state.ts';
+import type { Step } from './step.ts';
 import { summaryOf } from './summary.ts';
 import { Waits } from './waits.ts';
 
@@ -30,8 +31,9 @@ export function sequence(situation: Situation): Pick<Schedule, 'graph' | 'summar
   });
 
   const plans = planSlots(situation, states, relations);
+  const byName = [...Map.groupBy(plans.values(), ({ state }) => sharedName(state.slot)).values()];
   const others = Map.groupBy(
-    [...cleanupSteps(situation, plans), ...monitorSteps(situation, plans)],
+    [...cleanupSteps(situation, byName), ...monitorSteps(situation, byName)],
     ({ slot }) => slot,
   );
 
@@ -51,11 +53,8 @@ export function sequence(situation: Situation): Pick<Schedule, 'graph' | 'summar
   const ofNodes = nodeSteps(ordering);
   const notifications = notificationsOf(ordering);
 
-  const ofSlots = [...plans].flatMap(([slot, plan]) => [
-    ...plan.state.probes,
-    ...stepsOf(plan),
-    ...(others.get(slot) ?? []),
-  ]);
+  const ofSlots: Step[] = [];
+  for (const [slot, plan] of plans) ofSlots.push(...plan.state.probes, ...stepsOf(plan), ...(others.get(slot) ?? []));
   return {
     graph: graphOf(situation, [...ofNodes, ...ofSlots, ...notifications], waits.all),
     summary: summaryOf(ofNodes, plans.values()),

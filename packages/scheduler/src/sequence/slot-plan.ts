@@ -6,7 +6,7 @@ import type { ActiveRole, Migration } from '../observe/observation.ts';
 import type { ActionKind } from '../plan/schedule.ts';
 import { type Deactivation, type Demand, findDemand } from './demands.ts';
 import type { ReachedCopy, SlotState } from './slot-state.ts';
-import { isRoleChange, ofKind, onNode, planned, type SlotStep } from './step.ts';
+import { ofKind, onNode, planned, ROLE_CHANGES, type SlotStep } from './step.ts';
 
 /** What the plan does with one slot. */
 export interface SlotPlan {
@@ -37,18 +37,22 @@ export function planSlot(state: SlotState, demands: readonly Demand[]): SlotPlan
       ? (byMigration(state, demands) ?? byChanges(state, demands))
       : { outcome: copies.filter(({ reach }) => reach !== 'fencing' && reach !== 'gone').map(unchanged) };
   const { changes = [], migration = [], reloads = [], blocked = [], outcome }: OwnSteps = own;
-  const cleanup = cleanupOf(state);
-  const moving = [...new Set([...cleanup, ...ofKind(inFlight, 'migrateTo', 'migrateFrom'), ...migration])];
+  const moving = union(cleanupOf(state), union(ofKind(inFlight, 'migrateTo', 'migrateFrom'), migration));
+  const changing = union(ofKind(inFlight, ...ROLE_CHANGES), changes);
   return {
     state,
     demands,
-    changes: [...new Set([...inFlight.filter(isRoleChange), ...changes])].filter((step) => !moving.includes(step)),
+    changes: moving.length === 0 ? changing : changing.filter((step) => !moving.includes(step)),
     migration: moving,
-    reloads: [...new Set([...ofKind(inFlight, 'reload'), ...reloads])],
+    reloads: union(ofKind(inFlight, 'reload'), reloads),
     blocked,
     outcome,
   };
 }
+
+/** Neither list has a step twice. */
+const union = (first: readonly SlotStep[], second: readonly SlotStep[]): readonly SlotStep[] =>
+  first.length === 0 ? second : [...new Set([...first, ...second])];
 
 type OwnSteps = Partial<SlotPlan> & Pick<SlotPlan, 'outcome'>;
 
@@ -120,6 +124,7 @@ function planCopy(state: SlotState, demands: readonly Demand[], copy: ReachedCop
   const stops = stop !== undefined && !stopBlock;
   const canDemote = copy.role === 'Promoted' && !copy.hasFailedDemotion && copy.ending !== 'stop';
   const demotion = canDemote && (due('demote', !isInPlace || target.role !== 'Promoted') ?? (stops && stop));
+  if (!stop && !demotion) return { changes: [], blocked: [], left: unchanged(copy) };
   const demotionBlock = findDemand(demands, 'blocked', 'demote', node);
   const changes: SlotStep[] = [];
   const blocked: SlotStep[] = [];
@@ -145,10 +150,15 @@ function planCopy(state: SlotState, demands: readonly Demand[], copy: ReachedCop
 /** The copies go down as far as they must and can. The slot then comes up on its target, unless something is in the way. */
 function byChanges(state: SlotState, demands: readonly Demand[]): OwnSteps {
   const { slot, target, copies } = state;
-  const copyPlans = copies.map((copy) => planCopy(state, demands, copy));
-  const changes = copyPlans.flatMap((each) => each.changes);
-  const blocked = copyPlans.flatMap((each) => each.blocked);
-  const left = copyPlans.flatMap((each) => each.left ?? []);
+  const changes: SlotStep[] = [];
+  const blocked: SlotStep[] = [];
+  const left: FinalCopy[] = [];
+  for (const copy of copies) {
+    const plan = planCopy(state, demands, copy);
+    changes.push(...plan.changes);
+    blocked.push(...plan.blocked);
+    if (plan.left) left.push(plan.left);
+  }
   if (target.node === null) return { changes, blocked, outcome: left };
 
   const { node } = target;

@@ -9,10 +9,11 @@ import { stripInstance } from '../model/names.ts';
 import type { Copy, Observation, ObservedNode, ObservedSlot } from '../observe/observation.ts';
 import type { Target } from '../place/placement.ts';
 import { entriesNaming } from '../plan/lookups.ts';
+import type { ActionKind } from '../plan/schedule.ts';
 import type { Situation } from './situation.ts';
 import { onNode, planned, type SlotStep } from './step.ts';
 
-export interface SlotState extends Omit<ObservedSlot, 'copies'> {
+export interface SlotState extends Omit<ObservedSlot, 'copies' | 'bans' | 'promotionScores'> {
   readonly slot: Slot;
   readonly target: Target;
   readonly copies: readonly ReachedCopy[];
@@ -79,42 +80,64 @@ export const isListed = (list: ClusterModel['suspected'], slot: Slot, node: stri
   list !== undefined && [slot.id, slot.primitive.id].some((id) => onNode(entriesNaming(list, id), node).length > 0);
 
 export function slotStates(situation: Situation): readonly SlotState[] {
-  const { model, slots, observation, placement } = situation;
+  const { model, slots } = situation;
   const byName = Map.groupBy(slots, sharedName);
   const operations = Map.groupBy(model.inFlight.filter(isAwaited), ({ resource = '' }) =>
     byName.has(resource) ? resource : stripInstance(resource),
   );
-  const states = [...byName].flatMap(([name, instances]) => {
+  const states = new Map<Slot, SlotState>();
+  for (const [name, instances] of byName) {
     const begun = (operations.get(name) ?? [])
-      .filter(({ node }) => observation.nodes.has(node))
+      .filter(({ node }) => situation.observation.nodes.has(node))
       .map((action) => ({ action, step: stepInFlight(ownerOn(situation, instances, action.node), action) }));
     const steps = distinct(begun.map(({ step }) => step));
-    const { probes, unprobedOn } = probesOf(situation, instances, steps);
-    return instances.map((slot): SlotState => {
-      const observed = entryOf(observation.slots, slot.id);
-      const running = begun.flatMap(({ action, step }) => (step.slot === slot && !action.hasEnded ? step : []));
-      const copies = observed.copies.map((copy) => ({
-        ...copy,
-        reach: reachOf(situation, slot, copy),
-        pending: observed.records.get(copy.node)?.pending ?? [],
-        ending: ENDINGS.find((kind) => onNode(running, copy.node).some((step) => step.kind === kind)) ?? null,
-      }));
-      const inFlight = steps.filter((step) => step.slot === slot && step.kind !== 'probe');
-      const source = observed.migration?.stage === 'received' && observation.nodes.get(observed.migration.source);
-      const uncleanedSource = source && isInService(source) ? source.name : null;
-      const target = entryOf(placement, slot.id);
-      return { ...observed, slot, target, copies, inFlight, probes, unprobedOn, uncleanedSource };
-    });
-  });
-  const bySlot = new Map(states.map((state) => [state.slot, state]));
-  return slots.map((slot) => entryOf(bySlot, slot));
+    const running = begun.filter(({ action }) => !action.hasEnded).map(({ step }) => step);
+    const probing = probesOf(situation, instances, steps);
+    for (const slot of instances) states.set(slot, stateOf(situation, slot, steps, running, probing));
+  }
+  return slots.map((slot) => entryOf(states, slot));
+}
+
+/** `steps` are in flight for the slots that share its name, and the agents of those in `running` have not returned yet. */
+function stateOf(
+  situation: Situation,
+  slot: Slot,
+  steps: readonly SlotStep[],
+  running: readonly SlotStep[],
+  { probes, unprobedOn }: Pick<SlotState, 'probes' | 'unprobedOn'>,
+): SlotState {
+  const { observation, placement } = situation;
+  const { copies, knownOn, records, control, isBlocked, migration } = entryOf(observation.slots, slot.id);
+  const isEnding = (node: string, kind: ActionKind): boolean =>
+    running.some((step) => step.slot === slot && step.node === node && step.kind === kind);
+  const source = migration?.stage === 'received' && observation.nodes.get(migration.source);
+  return {
+    slot,
+    target: entryOf(placement, slot.id),
+    copies: copies.map((copy) => ({
+      ...copy,
+      reach: reachOf(situation, slot, copy),
+      pending: records.get(copy.node)?.pending ?? [],
+      ending: ENDINGS.find((kind) => isEnding(copy.node, kind)) ?? null,
+    })),
+    knownOn,
+    records,
+    control,
+    isBlocked,
+    migration,
+    inFlight: steps.filter((step) => step.slot === slot && step.kind !== 'probe'),
+    probes,
+    unprobedOn,
+    uncleanedSource: source && isInService(source) ? source.name : null,
+  };
 }
 
 const ENDINGS = ['stop', 'demote'] as const;
 
-const distinct = (steps: readonly SlotStep[]): readonly SlotStep[] => [
-  ...new Map(steps.map((step) => [`${step.kind} ${step.intervalMs} ${step.node}`, step])).values(),
-];
+const distinct = (steps: readonly SlotStep[]): readonly SlotStep[] =>
+  steps.length <= 1
+    ? steps
+    : [...new Map(steps.map((step) => [`${step.kind} ${step.intervalMs} ${step.node}`, step])).values()];
 
 /** Nothing in a plan waits for a notification or a cancellation that has begun. */
 const isAwaited = ({ kind }: InFlightAction): boolean => kind !== 'fence' && kind !== 'notify' && kind !== 'cancel';

@@ -33,8 +33,6 @@ export interface SlotStep extends Step {
 /** The steps that change the role of a slot, in the order in which they run. */
 export const ROLE_CHANGES = ['demote', 'stop', 'start', 'promote'] as const;
 
-export const isRoleChange = ({ kind }: Step): boolean => ROLE_CHANGES.some((each) => each === kind);
-
 export const planned = (kind: ActionKind, slot: Slot, node: string, reason: PlanReason | null = null): SlotStep => ({
   kind,
   slot,
@@ -51,9 +49,9 @@ export const isPlanned = ({ state }: Step): boolean => state === 'planned';
 export const isInFlight = ({ state }: Step): boolean => state === 'in-flight';
 
 export const ofKind = <Each extends Step>(steps: readonly Each[], ...kinds: readonly ActionKind[]): readonly Each[] =>
-  steps.filter(({ kind }) => kinds.includes(kind));
+  steps.length === 0 ? steps : steps.filter(({ kind }) => kinds.includes(kind));
 
 export const onNode = <Each extends { readonly node: string | null }>(
   items: readonly Each[],
   node: string | null,
-): readonly Each[] => items.filter((each) => each.node === node);
+): readonly Each[] => (items.length === 0 ? items : items.filter((each) => each.node === node));

@@ -35,12 +35,12 @@ type Place = { readonly node: string | null; readonly role: string };
 function entriesOf(plan: SlotPlan): readonly SummaryEntry[] {
   const { state, changes, migration, reloads, blocked, outcome } = plan;
   const { slot, target } = state;
+  if (state.control !== 'managed' || state.isBlocked) return [];
+  if (changes.length + migration.length + reloads.length + blocked.length === 0) return [];
   // A copy whose demotion has failed is not demoted again.
   const copies = state.copies.map(
     (copy): ReachedCopy => (copy.hasFailedDemotion ? { ...copy, role: 'Unpromoted' } : copy),
   );
-  if (state.control !== 'managed' || state.isBlocked) return [];
-  if (changes.length + migration.length + reloads.length + blocked.length === 0) return [];
   const entry = (verb: SummaryVerb, step: SlotStep, from?: Place, to?: Place): SummaryEntry => {
     // Roles are named only where there is a choice of them.
     const hasRoles =

@@ -1,7 +1,6 @@
 /** Uses parameter digests to detect whether a recorded operation ran with the currently configured parameters. */
 import { md5 } from '@noble/hashes/legacy.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import { RecentResults } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { OperationRecord, ParameterDigests } from '../model/history.ts';
 import type { PrimitiveModel } from '../model/resource.ts';
@@ -25,8 +24,8 @@ const escapeText = (text: string): string => text.replace(/[&<>"\n\r\t]/g, (char
 
 /** Serializes parameters to the text from which the recorded digest is computed. */
 function digestedText(parameters: Readonly<Record<string, string>>): string {
-  const names = Object.keys(parameters).sort();
-  const pairs = names.map((name) => ` ${name}="${escapeText(parameters[name] as string)}"`).join('');
+  let pairs = '';
+  for (const name of Object.keys(parameters).sort()) pairs += ` ${name}="${escapeText(parameters[name] as string)}"`;
   return ` <parameters${pairs}/>\n`;
 }
 
@@ -34,12 +33,18 @@ function digestedText(parameters: Readonly<Record<string, string>>): string {
 const hashOf = (text: string): string => bytesToHex(md5(utf8ToBytes(text)));
 
 /** Every plan needs the same digests: a few for each resource. */
-const known = new RecentResults<string>(4096);
+const known = new Map<string, string>();
+const KNOWN_MAX = 4096;
 
 /** Returns the digest of the parameters as it is stored in the operation history. */
 export function digestOf(parameters: Readonly<Record<string, string>>): string {
   const text = digestedText(parameters);
-  return known.get(text) ?? known.keep(text, hashOf(text));
+  const remembered = known.get(text);
+  if (remembered !== undefined) return remembered;
+  if (known.size === KNOWN_MAX) known.clear();
+  const digest = hashOf(text);
+  known.set(text, digest);
+  return digest;
 }
 
 /**
@@ -53,7 +58,7 @@ export function parametersOn(
 ): Record<string, string> {
   const parameters: Record<string, string> = {};
   const add = (more: Readonly<Record<string, string>>): void => {
-    for (const [name, value] of Object.entries(more)) if (!Object.hasOwn(parameters, name)) parameters[name] = value;
+    for (const name of Object.keys(more)) if (!Object.hasOwn(parameters, name)) parameters[name] = more[name] as string;
   };
   for (const block of primitive.conditionalParameters ?? []) {
     const nodeAttribute = attributes ? { nodeAttribute: (name: string) => attributes.get(name) ?? null } : {};
@@ -73,10 +78,7 @@ function operationParameters(
   intervalMs: number,
 ) {
   const operation = findOperation(primitive, name, intervalMs);
-  const parameters: Record<string, string> = {
-    ...parametersOn(model, primitive, attributes),
-    ...operation?.parameters,
-  };
+  const parameters = Object.assign(parametersOn(model, primitive, attributes), operation?.parameters);
   for (const key of Object.keys(parameters)) if (isLeftOut(key)) delete parameters[key];
   if (intervalMs > 0) {
     const timeout = operation?.timeoutMs ?? model.operationDefaults?.timeoutMs;

@@ -17,8 +17,12 @@ export function metaNumber(meta: MetaAttributes, name: string, fallback: number,
   return Math.max(minimum, value);
 }
 
-export const metaScore = (meta: MetaAttributes, name: string, fallback: number): number =>
-  parseScore(meta[name] ?? '') ?? fallback;
+export function metaScore(meta: MetaAttributes, name: string, fallback: number): number {
+  const text = meta[name];
+  return text === undefined ? fallback : (parseScore(text) ?? fallback);
+}
 
-export const metaDurationMs = (meta: MetaAttributes, name: string): number =>
-  Math.max(0, parseIntervalMs(meta[name] ?? '0') ?? 0);
+export function metaDurationMs(meta: MetaAttributes, name: string): number {
+  const text = meta[name];
+  return text === undefined ? 0 : Math.max(0, parseIntervalMs(text) ?? 0);
+}
