@@ -7,7 +7,8 @@ import type { LinkStatus } from './status-view.ts';
 
 export const linkStatusOf = ({ sinceMs, ...link }: LinkView): LinkStatus => ({
   ...link,
-  changedMsAgo: sinceMs,
+  // With a slow timing profile, a link has been dead for half a minute when it is declared down.
+  changedMsAgo: Math.max(sinceMs, link.repliedMsAgo ?? 0),
   repliedMsAgo: link.repliedMsAgo ?? null,
   unansweredMs: link.unansweredMs ?? null,
   localProblem: link.localProblem ?? null,

@@ -139,6 +139,7 @@ export interface LinkView {
   readonly sinceMs: number;
   /** Smoothed round-trip time in microseconds, or `null` before the first reply. */
   readonly roundTripUs: number | null;
+  /** How often the link has failed and returned while the peer kept running. */
   readonly flaps: number;
   /**
    * Milliseconds since anything was received from the peer on any link, even if the peer does not receive from this

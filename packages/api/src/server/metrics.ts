@@ -124,7 +124,7 @@ function linkMetrics(status: StatusView): string[] {
     family(
       'nyx_link_flaps_total',
       'counter',
-      'The number of times that the link to the peer has gone down.',
+      'The number of times that the link has failed and returned while the peer kept running.',
       samples((link) => link.flaps),
     ),
   ];

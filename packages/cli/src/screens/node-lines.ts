@@ -49,7 +49,7 @@ function linksInShort(links: readonly LinkStatus[]): string | null {
 function linkLine(link: LinkStatus, styles: Styles): string {
   const path = `${link.localAddress} → ${link.peerAddress}`;
   if (link.state === 'up') return `      ${styles.good('up  ')}  ${styles.dim(`${upText(link)}, ${path}`)}`;
-  const flaps = link.flaps > 1 ? `, ${counted(link.flaps, 'flap')}` : '';
+  const flaps = link.flaps > 0 ? `, ${counted(link.flaps, 'flap')} before` : '';
   const about = link.localProblem ? printable(link.localProblem) : path;
   return `      ${styles.bad('down')}  link ${link.link} for ${describeDuration(link.changedMsAgo)}, ${about}${flaps}`;
 }

@@ -272,7 +272,7 @@ export const english = {
     up: 'up',
     down: 'down',
     lasting: (state: string, time: string) => `${state} for ${time}`,
-    flaps: (count: number): string => ['no link failures', '1 link failure'][count] ?? `${count} link failures`,
+    flaps: (count: number): string => ['no flaps', '1 flap'][count] ?? `${count} flaps`,
     lately: (time: string) => `Last ${time}`,
     metrics: { nodesOnline: 'Nodes online', resourcesStarted: 'Resources started', failures: 'Recorded failures' },
     linksOf: (node: string) => `Round-trip time from ${node}`,

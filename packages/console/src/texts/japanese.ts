@@ -269,7 +269,7 @@ export const japanese: Wording = {
     up: '接続',
     down: '切断',
     lasting: (state, time) => `${state}から ${time}`,
-    flaps: (count) => `切断 ${count} 回`,
+    flaps: (count) => `フラップ ${count} 回`,
     lately: (time) => `過去 ${time}`,
     metrics: {
       nodesOnline: 'オンラインのノード',

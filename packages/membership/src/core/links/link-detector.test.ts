@@ -1,7 +1,7 @@
 /** Tests when a link counts as up. */
 import { expect, test } from 'vitest';
 import type { Heartbeat } from './link-codec.ts';
-import { LinkDetector } from './link-detector.ts';
+import { LinkDetector, REPLIES_FOR_LINK_UP } from './link-detector.ts';
 
 const ANSWER_WITHIN_MS = 320;
 
@@ -32,4 +32,23 @@ test('brings the link up on a reply that arrives exactly at the timeout', () => 
   detector.nextHeartbeat(10);
   expect(detector.onHeartbeat(answer(1, 1), true, 10 + ANSWER_WITHIN_MS)).toBe('rise');
   expect(detector.state).toBe('up');
+});
+
+test('counts a flap if the link returns, but not if the peer has restarted', () => {
+  const detector = new LinkDetector(0, ANSWER_WITHIN_MS);
+  const bringUp = () => {
+    for (let replies = 0; replies < REPLIES_FOR_LINK_UP; replies++) {
+      const { seq } = detector.nextHeartbeat(0);
+      detector.onHeartbeat(answer(seq, seq), true, 0);
+    }
+    expect(detector.state).toBe('up');
+  };
+  bringUp();
+  detector.fail(0);
+  detector.restart(0);
+  bringUp();
+  expect(detector.flaps).toBe(0);
+  detector.fail(0);
+  bringUp();
+  expect(detector.flaps).toBe(1);
 });

@@ -84,6 +84,7 @@ export class LinkDetector {
   get roundTripUs(): number | null {
     return this.#roundTripUs === null ? null : Math.round(this.#roundTripUs);
   }
+  /** How often the link has failed and returned within a session of the peer. A restart of the peer is not the link's fault. */
   get flaps(): number {
     return this.#flaps;
   }
@@ -135,6 +136,7 @@ export class LinkDetector {
     if (this.#state === 'up') return 'proof';
     this.#proofsInRow += 1;
     if (this.#hasBeenUp && this.#proofsInRow < REPLIES_FOR_LINK_UP) return 'proof';
+    if (this.#hasBeenUp) this.#flaps += 1;
     this.#state = 'up';
     this.#hasBeenUp = true;
     this.#changedAtMs = nowMs;
@@ -180,7 +182,6 @@ export class LinkDetector {
     this.#state = 'down';
     this.#changedAtMs = nowMs;
     this.#proofsInRow = 0;
-    this.#flaps += 1;
   }
 
   #measure(echo: number, heldUs: number, nowMs: number): void {
