@@ -1,7 +1,7 @@
 import { chmodSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { inSteps, keepMessagesAsData, t } from '@nyx/foundation';
+import { inParagraphs, inSteps, keepMessagesAsData, t } from '@nyx/foundation';
 import { inLanguage } from '@nyx/foundation/language';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import type { AlertAddress, AlertPayload, Delivery } from '../src/index.ts';
@@ -94,6 +94,16 @@ test('Mattermost gets a procedure as a list with code spans, and other recipient
     { text: 'Check `df -h` for `rm -r a`. Run: systemctl stop pg@15 && sync' },
   ]);
   expect(JSON.stringify(posts)).not.toMatch(/\p{Noncharacter_Code_Point}/u);
+});
+
+test('the text around a procedure is not part of its steps', async () => {
+  onTestFinished(keepMessagesAsData());
+  const text = inParagraphs([t`A is full.`, inSteps([t`Wait.`, t`Run: [[a]]`]), null, t`B is down.`]);
+  await send({ to: 'mattermost', webhook: webhook() }, { ...PAYLOAD, kind: 'service-down', text });
+  const plain = 'nyx: A is full. Wait. Run: a B is down.';
+  expect(posts).toMatchObject([
+    { attachments: [{ text: 'A is full.\n\n1. Wait.\n2. Run: `a`\n\nB is down.', fallback: plain }] },
+  ]);
 });
 
 test('service alerts omit the alert kind and event number, so that they read well on a phone', async () => {

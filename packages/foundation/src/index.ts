@@ -12,7 +12,7 @@ export type { ErrorDescription } from './errors/error-description.ts';
 export * from './errors/nyx-error.ts';
 export * from './identifiers.ts';
 export { indexBy } from './index-by.ts';
-export { instructionsOf, spansOf, stepsOf, withoutCommandMarks } from './language/commands.ts';
+export { instructionsOf, paragraphsOf, spansOf, stepsOf, withoutCommandMarks } from './language/commands.ts';
 export {
   forAnyReader,
   forPrograms,
@@ -31,6 +31,7 @@ export {
 } from './language/message.ts';
 export {
   capitalized,
+  inParagraphs,
   inSteps,
   joinClauses,
   joinSentences,

@@ -1,5 +1,5 @@
 /** Joins words and clauses in the selected language. */
-import { STEP } from './language/commands.ts';
+import { PARAGRAPH, STEP } from './language/commands.ts';
 import { t, toEnglish, translated } from './language/message.ts';
 
 const NAMES_MAX = 3;
@@ -36,3 +36,7 @@ export const joinSentences = (sentences: readonly (string | null)[]): string =>
 /** Joins the steps of a procedure, which screens number. Alternatives belong in one step. */
 export const inSteps = (steps: readonly string[]): string =>
   joinSentences(steps.map((step, index) => (index === 0 ? step : translated(STEP + step))));
+
+/** Like {@link joinSentences}, but a chat shows each part as a paragraph. So a procedure does not take in the text around it. */
+export const inParagraphs = (parts: readonly (string | null)[]): string =>
+  joinSentences(parts.filter(Boolean).map((part, index) => (index === 0 ? part : translated(PARAGRAPH + part))));

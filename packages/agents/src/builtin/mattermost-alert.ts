@@ -4,7 +4,7 @@
  * Follows Mattermost's incoming webhook format: a JSON object sent by POST.
  */
 
-import { printableMessage, spansOf, stepsOf, t, withoutCommandMarks } from '@nyx/foundation';
+import { paragraphsOf, printableMessage, spansOf, stepsOf, t, withoutCommandMarks } from '@nyx/foundation';
 import type { AlertPayload } from '../contract.ts';
 import { alertLabel, isAboutFencing } from '../core/alert-label.ts';
 
@@ -56,8 +56,8 @@ const withCodeSpans = (text: string): string =>
     .join('');
 
 /** Returns a paragraph, or a numbered list for a procedure. */
-function markdownOf(message: string): string {
-  const steps = stepsOf(printableMessage(message)).map(withCodeSpans);
+function markdownOf(paragraph: string): string {
+  const steps = stepsOf(printableMessage(paragraph)).map(withCodeSpans);
   return steps.length === 1 ? steps.join('') : steps.map((step, index) => `${index + 1}. ${step}`).join('\n');
 }
 
@@ -76,7 +76,7 @@ export function mattermostAlert(payload: AlertPayload): MattermostPost {
         fallback: `${title}: ${withoutCommandMarks(text)}`,
         color: colourOf(payload),
         title,
-        text: markdownOf(text),
+        text: paragraphsOf(text).map(markdownOf).join('\n\n'),
         fields,
       },
     ],

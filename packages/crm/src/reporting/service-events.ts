@@ -1,5 +1,5 @@
 /** The events that operators are alerted to by default: outages, and problems that need an operator. */
-import { describeDuration, joinSentences, listed, t, withPeriod } from '@nyx/foundation';
+import { describeDuration, inParagraphs, joinSentences, listed, t, withPeriod } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
 import { Informational, OpenChoice } from '../schema-parts.ts';
 import { Phrase, renderPhrase } from './phrases.ts';
@@ -203,7 +203,7 @@ export const SERVICE_EVENTS = {
   'service-down': event<{ services: Names; uncertain: Names; cause: Phrase | null; situation: Phrase }>(
     'service-down',
     ({ services, uncertain, cause, situation }) =>
-      joinSentences([describeDown(services, uncertain), describeCause(cause), renderPhrase(situation)]),
+      inParagraphs([joinSentences([describeDown(services, uncertain), describeCause(cause)]), renderPhrase(situation)]),
   ),
   // `stopped` lists the members that are stopped on purpose. With `count`, the downtime is the total of that many outages.
   'service-back': event<Ended & { nodes: Names; stopped?: Names; cause?: Phrase; fenced?: string; count?: number }>(
@@ -219,7 +219,7 @@ export const SERVICE_EVENTS = {
       ]),
   ),
   'problem-found': event<{ subjects: Names; texts: readonly Phrase[] }>('problem', ({ texts }) =>
-    joinSentences([
+    inParagraphs([
       ...texts.slice(0, PROBLEMS_MAX).map(renderPhrase),
       texts.length > PROBLEMS_MAX ? t`For all ${texts.length} problems, run: [[nyxctl status]]` : null,
     ]),

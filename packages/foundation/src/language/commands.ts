@@ -2,7 +2,9 @@
 const [COMMAND, HOSTS_END, CODE, CLOSE] = ['\ufdd3', '\ufdd4', '\ufdd5', '\ufdd6'];
 /** Begins each step of a procedure but the first. See `inSteps`. */
 export const STEP = '\ufdd7';
-const MARKS = /\ufdd3[^\ufdd3-\ufdd6"]*\ufdd4|[\ufdd3-\ufdd7]/g;
+/** Begins each paragraph but the first. See `inParagraphs`. */
+export const PARAGRAPH = '\ufdd8';
+const MARKS = /\ufdd3[^\ufdd3-\ufdd6"]*\ufdd4|[\ufdd3-\ufdd8]/g;
 const INSIDE = '[^\ufdd3-\ufdd6]*';
 const SPAN = new RegExp(
   `${COMMAND}(?:(${INSIDE})${HOSTS_END})?(${INSIDE})${CLOSE}|${CODE}\`(${INSIDE})\`${CLOSE}`,
@@ -46,6 +48,8 @@ export function spansOf(message: string): readonly TextSpan[] {
   addProse(message.slice(end));
   return spans;
 }
+
+export const paragraphsOf = (message: string): readonly string[] => message.split(PARAGRAPH);
 
 /** Returns the steps of a rendered message. One that is no procedure has a single step. */
 export const stepsOf = (message: string): readonly string[] => message.split(STEP).map((step) => step.trim());

@@ -2,7 +2,7 @@
 
 import type { HealthProblem } from '@nyx/contract';
 import { kindOfProblem } from '@nyx/contract/problem-kinds';
-import { joinSentences, t } from '@nyx/foundation';
+import { inParagraphs, joinSentences, t } from '@nyx/foundation';
 import type { ServiceHealth } from '../../health/services.ts';
 import type { IncidentUpdate, ServiceIncident } from '../../replicated/messages/alert-messages.ts';
 import { findEntry } from '../../replicated/reporting/journal.ts';
@@ -40,7 +40,7 @@ function describeProblem(problem: HealthProblem): string {
     kindOfProblem(problem) === 'quorum'
       ? t`To see what to do, run on each node: [[*# nyxctl status]]`
       : problem.nextStep?.text;
-  return joinSentences([problem.summary, problem.cause, step ?? null]);
+  return inParagraphs([joinSentences([problem.summary, problem.cause]), step ?? null]);
 }
 
 const causeEventOf = (state: ClusterState, incidents: readonly ServiceIncident[]) =>
@@ -154,7 +154,7 @@ export function problemEntry(incidents: readonly ServiceIncident[], problems: re
   };
 }
 
-/** `remaining` is the most urgent problem that is still open. */
+/** `remaining` is the most urgent problem that is open now, so the event is not dated back to the recovery. */
 export const resolvedEntry = (incidents: readonly ServiceIncident[], remaining: HealthProblem | undefined): Entry => ({
   event: {
     code: 'problem-resolved',
@@ -167,5 +167,5 @@ export const resolvedEntry = (incidents: readonly ServiceIncident[], remaining: 
   node: incidents[0]?.node ?? null,
   resource: null,
   cause: null,
-  data: { subjects: subjectsOf(incidents).join(', '), ...recoveryTime(incidents) },
+  data: { subjects: subjectsOf(incidents).join(', ') },
 });
