@@ -90,7 +90,7 @@ async function installFile({ path, text }: FileToInstall): Promise<void> {
       });
     }
     throw new NyxError('NYX_CLI_FILE_EXISTS', `${path} already exists with different content or another owner.`, {
-      remedy: marked`If nothing on this host uses the file, move it aside and run the command again: [[mv ${path} ${path}.old]]`,
+      remedy: marked`If nothing on this host uses the file, move it aside and run the command again: [[mv --backup=numbered ${path} ${path}.old]]`,
     });
   }
 }

@@ -8,7 +8,7 @@ import { warning } from '../reporting/warning.ts';
 export const undeliveredAlerts = (node: string, alerts: string | null): NodeProblem[] =>
   alerts === null
     ? []
-    : [{ ...warning('NYX_CLUSTER_ALERT_UNDELIVERED', t`${node} cannot deliver ${alerts}`), nodes: [node] }];
+    : [{ ...warning('NYX_CLUSTER_ALERT_UNDELIVERED', t`${node} could not deliver ${alerts}`), nodes: [node] }];
 
 export const fullDisk = (node: string, path: string | null): NodeProblem[] =>
   path === null

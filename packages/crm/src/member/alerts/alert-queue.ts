@@ -114,7 +114,7 @@ export class AlertQueue {
     return waiting.length === 0 ? null : Math.min(...waiting.map(({ notBeforeMs }) => notBeforeMs));
   }
 
-  /** Describes the failed deliveries in a phrase that follows "cannot deliver". Returns `null` if there are none. */
+  /** Describes the failed deliveries in a phrase that follows "could not deliver". Returns `null` if there are none. */
   describeFailures(): string | null {
     const failing = [...this.#lanes].filter(([, { queued }]) => queued.some(({ attempts }) => attempts > 0));
     const parts = failing.map(([id, { queued, reason }]) =>

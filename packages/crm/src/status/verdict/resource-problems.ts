@@ -179,7 +179,7 @@ function failureProblems(facts: HealthFacts): readonly ProblemDraft[] {
     }),
   );
   const latest = new Map(failures.map((failure) => [`${withoutNumber(failure.resource)} ${failure.node}`, failure]));
-  return status.resources.flatMap(({ id, failCounts }) =>
+  return status.resources.flatMap(({ id, failCounts, state, node: current, instances }) =>
     status.nodes.flatMap(({ name: node }): readonly ProblemDraft[] => {
       const failure = latest.get(`${id} ${node}`);
       if (!failure || inOutages.has(id)) return [];
@@ -195,6 +195,7 @@ function failureProblems(facts: HealthFacts): readonly ProblemDraft[] {
             failure.operation === 'monitor'
               ? t`Result of the monitor: ${failure.reason}.`
               : describeOutageCause({ type: 'failed', ...failure }, 1),
+            ...(state === 'started' && instances === null && current ? [t`It is now running on ${current}.`] : []),
           ],
           nextStep: cleanupStep(facts, id),
           services: servicesWith([id]),
