@@ -6,7 +6,7 @@ import type { Examiner } from '@nyx/doctor';
 import { formatDuration, isNyxError, isSecretName, NyxError, type NyxErrorCode, t } from '@nyx/foundation';
 
 interface EquipmentParts {
-  readonly manager: Pick<RunningManager, 'status' | 'noteDeviceTest'>;
+  readonly manager: Pick<RunningManager, 'status' | 'noteDeviceTest' | 'noteAlertTest'>;
   readonly agents: Pick<Agents, 'catalogue' | 'alerts'>;
   readonly examiner: Examiner;
   readonly secrets: Equipment['secrets'];
@@ -77,6 +77,7 @@ async function testAlert(parts: EquipmentParts, id: string, by: string): Promise
     news,
   );
   const works = reason === null;
+  if (works) manager.noteAlertTest(id);
   const message = works
     ? t`${seenBy} sent a test alert to ${id}`
     : t`${seenBy} could not send a test alert to ${id}: ${reason}`;

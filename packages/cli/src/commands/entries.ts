@@ -279,7 +279,7 @@ export const alertAdd: Command = {
   options: ADD_OPTIONS,
   details: [
     'KIND is mattermost or webhook (with webhook=ADDRESS), mail (with recipients=[ADDRESS,...]), or ocf for an alert agent (with program=PATH).',
-    'By default, an alert is sent when a service goes down or recovers, and when redundancy is lost or restored; an ocf alert ' +
+    'By default, an alert is sent when a service goes down or recovers, and when a problem has lasted a minute or is resolved; an ocf alert ' +
       marked`agent receives fencing, node and operation events instead. To choose other kinds of events, use events=[...]. For Japanese alerts, add language=ja. To send a test message: [[nyxctl alert test ALERT]]`,
   ],
   examples: [

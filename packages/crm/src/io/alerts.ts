@@ -41,6 +41,12 @@ export class Alerts {
     this.#arm(0);
   }
 
+  /** Retries the recipient's alerts now. The pause could last minutes, during which the status would report an old error. */
+  noteReachable(alert: string): void {
+    this.#queue.endPause(alert);
+    this.#arm(0);
+  }
+
   /** Stops sending alerts. */
   close(): void {
     this.#isClosed = true;

@@ -114,6 +114,8 @@ export interface RunningManager extends ClusterService {
   answerProgram(call: ProgramCall): Promise<ProgramAnswer>;
   /** Records the result of a manual fence device test as a health check, on all members. */
   noteDeviceTest(test: DeviceTest): void;
+  /** Reports that a test alert has reached the recipient, so that its queued alerts follow at once. */
+  noteAlertTest(alert: string): void;
   /** Returns everything that needs a secret, or `null` before the cluster is bootstrapped. */
   secretUses(): readonly SecretUse[] | null;
   /** Gives the current values of their secrets to this node's recurring monitors. Starts and stops nothing. */
@@ -392,6 +394,10 @@ class Manager implements RunningManager {
 
   answerProgram(call: ProgramCall): Promise<ProgramAnswer> {
     return this.#programs.answer(call);
+  }
+
+  noteAlertTest(alert: string): void {
+    this.#alerts.noteReachable(alert);
   }
 
   noteDeviceTest(test: DeviceTest): void {

@@ -46,6 +46,13 @@ it.each(NODES)(
   },
 );
 
+it('an alert about two problems with the same next step gives that step once', () => {
+  const scene = Scene.started();
+  for (const node of NODES) report(scene, node, [{ ...FAN, message: `${node} is too hot`, nodes: [node] }], 0);
+  scene.runFor(ALERTED_MS);
+  expect(scene.alerts).toEqual([expect.stringMatching(/is too hot\. Replace the fan\. node-\d is too hot\.$/)]);
+});
+
 it('two reports about one subject are one problem', () => {
   const scene = Scene.started();
   for (const node of NODES)

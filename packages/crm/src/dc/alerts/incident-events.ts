@@ -144,7 +144,12 @@ export const endedEntry = (outages: readonly EndedOutage[]): Entry => ({
 });
 
 export function problemEntry(incidents: readonly ServiceIncident[], problems: readonly HealthProblem[]): Entry {
-  const texts = problems.map(describeProblem);
+  // The nodes often have the same problem, and a procedure that appeared twice would look like two.
+  const isRepeated = ({ nextStep }: HealthProblem, index: number): boolean =>
+    problems.findIndex((each) => each.nextStep?.text === nextStep?.text) < index;
+  const texts = problems.map((each, index) =>
+    describeProblem(isRepeated(each, index) ? { ...each, nextStep: null } : each),
+  );
   return {
     event: { code: 'problem-found', parameters: { subjects: subjectsOf(incidents), texts } },
     node: incidents[0]?.node ?? null,

@@ -136,3 +136,12 @@ test('does not wait for a clock that has stepped back', () => {
   queue.failed(alert(1), 'no response', DAY_MS);
   expect(seqs(queue.due(0))).toEqual([1]);
 });
+
+test('a successful test ends the pause of its recipient, and of no other', () => {
+  const queue = new AlertQueue();
+  queue.setPending([alert(1), alert(2, 'mail')]);
+  for (const each of queue.due(0)) queue.failed(each, 'refused', 0);
+  expect(queue.due(1)).toEqual([]);
+  queue.endPause('chat');
+  expect(seqs(queue.due(1))).toEqual([1]);
+});

@@ -108,6 +108,12 @@ export class AlertQueue {
     lane.reason = reason;
   }
 
+  /** Ends the pause of a recipient that is known to be reachable again. */
+  endPause(id: string): void {
+    const lane = this.#lanes.get(id);
+    if (lane) lane.notBeforeMs = 0;
+  }
+
   /** Returns the time at which the next alert is due for an idle recipient, or `null` if there is none. */
   nextAtMs(): number | null {
     const waiting = [...this.#lanes.values()].filter(({ queued, inFlight }) => inFlight === null && queued.length > 0);
