@@ -62,7 +62,7 @@ export type WitnessAnswer =
   /** For a peer that the ring has never heard, `silentMs` is at most the time since the ring began to listen. */
   | { readonly kind: 'silence'; readonly silentMs: number }
   /** Any request can fail or time out. A failed swap may still take effect, at any later time. */
-  | { readonly kind: 'failed'; readonly reason: string };
+  | { readonly kind: 'failed'; readonly reason: string; readonly remedy?: string };
 
 /** Replaces one of the files that a manager keeps for the next one; see `member/checkpoint/checkpoint.ts`. */
 export interface CheckpointWrite {

@@ -1,6 +1,7 @@
 /** Runs the commands of `docs/guides/witness.md` on three fresh hosts, without using their BMCs. */
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
+import type { StatusView } from '@nyx/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ModelWatchdog } from '../../../tools/lab/controller/model-watchdog.ts';
 import { hasStoreProduct, StoreServer } from '../../../tools/lab/servers/store-server.ts';
@@ -122,6 +123,27 @@ describe.skipIf(!canMakeNodes || reason !== null)('the witness guide', () => {
     const output = (await site().first.must(adding(add, token))).replaceAll(/\s+/g, ' ');
     expect(output).toMatch(/a network outage of more than 8 s can .* State ready/);
     expect(await site().second.must(`cat ${SECRET}-2`)).toBe(token);
+  });
+
+  it('follows the advice for a reinstalled witness, twice', async () => {
+    const { first } = site();
+    await third().must(`dpkg --purge nyx-witness && rm -rf /var/lib/nyx-witness /var/lib/private/nyx-witness
+      dpkg --install '${currentPackage('nyx-witness')}' && systemctl enable --now nyx-witness`);
+    await third().until('curl --silent --insecure https://192.168.2.123:2225');
+    const commandIn = ({ verdict }: StatusView) =>
+      verdict.problems
+        .flatMap(({ nextStep }) => nextStep?.steps.flatMap(({ commands }) => commands) ?? [])
+        .find(({ line }) => line.startsWith('nyxctl witness add'))?.line;
+    const advice = commandIn(await untilStatus(first, 'the advice', (status) => commandIn(status) !== undefined)) ?? '';
+    const { token, fingerprint } = JSON.parse(await third().must('nyx-witness token web --json'));
+    const add = advice.replace('URL', 'https://192.168.2.123:2225').replace('FINGERPRINT', fingerprint);
+    for (const _ of [1, 2]) expect(await first.must(adding(add, token))).toMatch(/State +ready/);
+    await untilStatus(
+      first,
+      'no problem of the witness',
+      ({ verdict }) => !/witness/i.test(JSON.stringify(verdict.problems)),
+    );
+    expect(resets).toEqual([first.name]);
   });
 
   it.for([

@@ -1,7 +1,7 @@
 /** Carries out the core's requests to the witness's store and to the watchdog, and answers each one exactly once. */
 
 import type { WitnessLocation } from '@nyx/config';
-import { errorMessage, isNyxError, joinSentences, withoutPeriod, withPeriod } from '@nyx/foundation';
+import { errorMessage, isNyxError, withoutPeriod } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
 import type { InputBody, WitnessAnswer, WitnessRequest, WitnessWork } from '../effects.ts';
 import type { OpenWitnessPort, ResolveSecret, WitnessPort } from '../ports.ts';
@@ -48,10 +48,8 @@ export class WitnessRunner {
       return { kind: 'done' };
     } catch (error) {
       // The reason is embedded in sentences that have their own period.
-      const reason = isNyxError(error)
-        ? withoutPeriod(joinSentences([withPeriod(error.message), error.remedy]))
-        : String(error);
-      return { kind: 'failed', reason };
+      if (isNyxError(error)) return { kind: 'failed', reason: withoutPeriod(error.message), remedy: error.remedy };
+      return { kind: 'failed', reason: String(error) };
     }
   }
 

@@ -1,7 +1,7 @@
 /** The warnings about the witness and its watchdogs. `waits.ts` has the warning of a node that cannot continue alone. */
 
 import type { Warning, WitnessStatus } from '@nyx/contract';
-import { joinSentences, listed, t } from '@nyx/foundation';
+import { joinSentences, listed, t, withPeriod } from '@nyx/foundation';
 import { withoutWitness } from '../health/readiness.ts';
 import { isOnline } from '../replicated/machines/node-machine.ts';
 import { mayTakeOver } from '../replicated/state/overrides.ts';
@@ -21,7 +21,10 @@ function stateWarnings(input: StatusInput, witness: WitnessStatus): Warning[] {
   if (!state.arbitration || !configuration) return [];
   if (isUnusable(witness)) {
     const consequence = renderPhrase(withoutWitness(state.arbitration));
-    return [warning('NYX_CLUSTER_WITNESS_UNUSABLE', t`${witness.reason}. Until that is fixed, ${consequence}`)];
+    const message = t`${witness.reason}. Until that is fixed, ${consequence}`;
+    const { reports } = state.arbitration;
+    const [remedy] = witness.nodes.flatMap(({ name, problem }) => (problem && reports[name]?.witness?.remedy) || []);
+    return [warning('NYX_CLUSTER_WITNESS_UNUSABLE', message, remedy && renderPhrase(remedy))];
   }
   if (witness.state === 'disarmed')
     return [warning('NYX_CLUSTER_WITNESS_DISARMED', t`the witness is disarmed: ${witness.reason}`)];
@@ -31,10 +34,17 @@ function stateWarnings(input: StatusInput, witness: WitnessStatus): Warning[] {
   return witness.state === 'alone' ? aloneWarnings(input, witness) : [];
 }
 
-function aloneWarnings({ self, isRecovered }: StatusInput, { nodes, reason, recorded }: WitnessStatus): Warning[] {
+function aloneWarnings(
+  { self, isRecovered, witness }: StatusInput,
+  { nodes, reason, recorded }: WitnessStatus,
+): Warning[] {
   const peer = nodes.find(({ name }) => name !== self.name)?.name ?? '';
   const problem = nodes.find(({ name }) => name === self.name)?.problem;
-  const repair = t`Repair the witness, which ${self.name} needs after a reboot.`;
+  const remedy = witness?.health?.remedy;
+  const repair = joinSentences([
+    t`Repair the witness, which ${self.name} needs after a reboot.`,
+    remedy ? withPeriod(renderPhrase(remedy)) : null,
+  ]);
   if (isSame(recorded, [self.name])) {
     if (!problem) return [];
     return [

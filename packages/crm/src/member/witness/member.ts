@@ -57,9 +57,16 @@ export function sendStep(member: Member, step: WitnessMessage['step']): void {
   member.step().effects.send.push({ type: 'witness', epoch: member.replica.epoch, step });
 }
 
+type Failure = Pick<WitnessHealth, 'problem' | 'remedy'>;
+
+const failureOf = ({ reason, remedy }: Extract<WitnessAnswer, { kind: 'failed' }>): Failure => ({
+  problem: reason,
+  ...(remedy && { remedy }),
+});
+
 /** Records a failed request in the node's health. Returns whether it failed. */
 export function hasFailed(member: Member, location: WitnessLocation, answer: WitnessAnswer): boolean {
-  if (answer.kind === 'failed') member.health = { location, problem: answer.reason };
+  if (answer.kind === 'failed') member.health = { location, ...failureOf(answer) };
   return answer.kind === 'failed';
 }
 
@@ -101,7 +108,7 @@ export const reportRepair = (member: Member, { version }: Reading): void =>
 export const testKey = ({ replica, self }: Member): string => `${recordKey(replica.state)}-test-${self.name}`;
 
 /** Reads and swaps the test record in the time that a win has for both. Returns the problem, or `null`. */
-function* testWin(member: Member, location: WitnessLocation): Steps<Phrase | null> {
+function* testWin(member: Member, location: WitnessLocation): Steps<Failure | null> {
   const { timeoutMs } = location;
   const deadlineMs = member.step().nowMs + timeoutMs;
   const key = testKey(member);
@@ -111,7 +118,7 @@ function* testWin(member: Member, location: WitnessLocation): Steps<Phrase | nul
     answer = yield { kind: 'swap', location, key, ...write, ms: deadlineMs - member.step().nowMs };
   }
   if (answer.kind === 'done') return null;
-  return answer.kind === 'failed' ? answer.reason : phrase('witness-slow', { timeoutMs });
+  return answer.kind === 'failed' ? failureOf(answer) : { problem: phrase('witness-slow', { timeoutMs }) };
 }
 
 /**
@@ -119,9 +126,9 @@ function* testWin(member: Member, location: WitnessLocation): Steps<Phrase | nul
  * process also misses the deadline, and a false alarm would end the protection of the witness for a while.
  */
 export function* couldWin(member: Member, location: WitnessLocation): Steps<boolean> {
-  const problem = (yield* testWin(member, location)) && (yield* testWin(member, location));
-  if (problem) member.health = { location, problem };
-  return !problem;
+  const failure = (yield* testWin(member, location)) && (yield* testWin(member, location));
+  if (failure) member.health = { location, ...failure };
+  return !failure;
 }
 
 /** The time that is left until the next check, after one that began at `beganMs`. */

@@ -53,7 +53,11 @@ export const Terms = ReadonlyFields({
 export type Terms = Static<typeof Terms>;
 
 /** The result of a node's latest use of the witness at `location`. */
-export const WitnessHealth = ReadonlyFields({ location: Location, problem: Nullable(Phrase) });
+export const WitnessHealth = ReadonlyFields({
+  location: Location,
+  problem: Nullable(Phrase),
+  remedy: Type.Optional(Phrase),
+});
 export type WitnessHealth = Static<typeof WitnessHealth>;
 
 /** What a node reports about its own equipment. */
