@@ -112,7 +112,7 @@ async function failDisk(guest: Guest): Promise<void> {
   await diskOf(guest).set('failed');
   await checkProblem(
     guest,
-    new RegExp(`${guest.name} has lost the backing disk.*repeat nyxctl replicate`),
+    new RegExp(`${guest.name} has lost the backing disk.*repeat .nyxctl replicate`),
     /Reconnect/,
   );
 }
