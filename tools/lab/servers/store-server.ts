@@ -98,13 +98,12 @@ export class StoreServer {
   /** Starts the server unless it is running, and resolves when it answers. */
   async start(): Promise<void> {
     if (this.#kill) return;
-    const child = await this.host.spawn([
-      'sh',
-      '-c',
-      '"$@" 2>&1 & read -r _; kill -9 $!; wait',
-      'sh',
-      ...this.#command,
-    ]);
+    // SeaweedFS has no option for the directory of its sockets.
+    const sockets = [0, 1, 2, 3].flatMap((offset) =>
+      [0, 10_000].map((base) => `/tmp/seaweedfs-*-${base + this.host.port + offset}.sock`),
+    );
+    const script = `"$@" 2>&1 & read -r _; kill -9 $!; wait; rm -f ${sockets.join(' ')}`;
+    const child = await this.host.spawn(['sh', '-c', script, 'sh', ...this.#command]);
     const closed = once(child, 'close');
     child.stdout?.on('data', (chunk) => {
       this.#log = `${this.#log}${chunk}`.slice(-2000);
