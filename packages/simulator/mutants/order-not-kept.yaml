@@ -3,6 +3,6 @@ caught-by: --cluster --scenario shapes --seeds 200 --from 30
 edits:
   - file: packages/scheduler/src/sequence/slot-plan.ts
     find: |
-      ...inFlight.filter(isRoleChange), ...changes
+      union(ofKind(inFlight, ...ROLE_CHANGES), changes)
     replace: |
-      ...changes
+      changes
