@@ -6,7 +6,6 @@ import type { Snapshot } from '../replicated/messages/messages.ts';
 import type { Replica } from '../replicated/replica.ts';
 import { JournalCursor } from '../replicated/reporting/journal-cursor.ts';
 import { type ClusterState, versionOf } from '../replicated/state/cluster-state.ts';
-import { withLatestEvents } from '../replicated/state/reporting-data.ts';
 import { hasConfirmedVote, unstoredId } from '../replicated/state/witness-terms.ts';
 import { type Phrase, phraseText } from '../reporting/phrases.ts';
 
@@ -200,7 +199,7 @@ export class DiskHandler {
     if (hasConfirmedVote(replica.state, this.#self)) this.#voteToken = this.#tokens;
     const entries = this.#journal.advance(replica.state);
     if (entries.length > 0) effects.writes.push({ type: 'journal', entries });
-    effects.writes.push({ type: 'state', text: JSON.stringify(withLatestEvents(replica.state, 0)), token });
+    effects.writes.push({ type: 'state', text: replica.stateText(0), token });
   }
 
   /** Schedules a delayed write after a state change, so that one write also covers the changes that follow. */

@@ -47,6 +47,7 @@ import { canBeFabricFenced } from './rules/access.ts';
 import { isMembershipDurable } from './rules/durability.ts';
 import { openNotificationsOf } from './rules/post-notifications.ts';
 import { type ClusterState, emptyState, findNode, isNodeOnline, versionOf } from './state/cluster-state.ts';
+import { withLatestEvents } from './state/reporting-data.ts';
 import { dependsOnWitness, hasCastingVote } from './state/witness-terms.ts';
 import type { WallClock, Writer } from './state/writer.ts';
 
@@ -112,6 +113,8 @@ export class Replica {
   #summary: Summary | null = null;
   /** The state from the disk, while the previous manager's state replaces it for an agreement that is still pending. */
   #stored: ClusterState | null = null;
+  /** The JSON of `state` without its reporting part, until the next change. */
+  #safetyText: string | null = null;
   #ring = '';
   #ringSeq = 0;
   #groupChange = 0;
@@ -140,16 +143,28 @@ export class Replica {
   /** Derives the configuration from a state that this member did not build itself. */
   #adoptState(activity: string): void {
     this.configuration = null;
+    this.#safetyText = null;
     const context = this.context({ name: this.#self.name, epochMs: 0 });
     if (this.state.committed.version) this.#change(activity, () => adoptConfiguration(context));
   }
 
   /** Runs `work`, which changes the state. An exception or a violated invariant becomes a fault. */
   #change(activity: string, work: () => void): void {
+    this.#safetyText = null;
     this.integrity.guard(activity, () => {
       work();
       this.integrity.checkInvariants(this.state);
     });
+  }
+
+  /**
+   * Returns the state as JSON, with at most `eventCount` events. The disk and the checkpoint often store the same state, and
+   * serializing a large one takes as long as a plan, so that is done only once for its safety data.
+   */
+  stateText(eventCount: number): string {
+    const { reporting, ...safety } = withLatestEvents(this.state, eventCount);
+    this.#safetyText ??= JSON.stringify(safety);
+    return `${this.#safetyText.slice(0, -1)},"reporting":${JSON.stringify(reporting)}}`;
   }
 
   /** Whether this member's state is the group's, in the present epoch. */

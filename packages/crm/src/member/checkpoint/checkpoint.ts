@@ -9,7 +9,6 @@ import type { Effects, ManagerCoreOptions } from '../../effects.ts';
 import type { Replica } from '../../replicated/replica.ts';
 import { recordEarlierEvents } from '../../replicated/reporting/record.ts';
 import { type ClusterState, isNodeOnline } from '../../replicated/state/cluster-state.ts';
-import { withLatestEvents } from '../../replicated/state/reporting-data.ts';
 import type { LocalWorkHandler } from '../local-work-handler.ts';
 import type { RingWatch } from '../ring-watch.ts';
 import { type CheckpointNote, EMPTY_NOTE, readNote } from './checkpoint-note.ts';
@@ -171,8 +170,7 @@ export class Checkpoint {
     const isCurrent =
       copied?.state === state && copied.agentAttributes === agentAttributes && copied.fencing === fencing;
     if (isCurrent && !effects.writes.some(({ type }) => type === 'state')) return;
-    const text = JSON.stringify(withLatestEvents(state, COPIED_EVENTS));
     this.#copied = { state, agentAttributes, fencing };
-    effects.checkpoint.push({ file: 'state', text });
+    effects.checkpoint.push({ file: 'state', text: this.#replica.stateText(COPIED_EVENTS) });
   }
 }

@@ -3,7 +3,7 @@
  * stalled, its inputs are queued. On resuming, it handles them and then the expired timers.
  */
 
-import type { ReportingData } from '@nyx/crm/core';
+import type { ClusterState, ReportingData } from '@nyx/crm/core';
 import {
   type AlertEffect,
   decodeMessage,
@@ -199,6 +199,7 @@ export class ManagerProcess {
     if (effects.bugs.length > 0 && input.type !== 'unsent')
       throw new Violation('state machines get only events that they expect', effects.bugs.join('; '));
     if (!this.toleratesFaults && !this.toleratesDamagedReporting) checkReporting(effects);
+    if (!this.toleratesFaults) checkCopy(effects, this.core.state);
     this.#carryOut(effects);
   }
 
@@ -316,4 +317,11 @@ function checkReporting({ reportingFailure: failure, send }: Effects): void {
   if (failure) throw new Violation('reporting code does not throw', `${failure.reason}\n${failure.stack}`);
   if (send.some(({ type }) => type === 'reporting-differs'))
     throw new Violation('equal builds derive the same reporting part', 'a member asks for a copy');
+}
+
+/** The replica keeps the JSON of its state, so a change that bypasses it would leave an old state on the disk too. */
+function checkCopy({ checkpoint }: Effects, state: ClusterState): void {
+  const copy = checkpoint.find(({ file }) => file === 'state')?.text;
+  if (!copy || copy.startsWith(JSON.stringify({ ...state, reporting: undefined }).slice(0, -1))) return;
+  throw new Violation('the checkpoint has the present state', `it differs from revision ${state.revision}`);
 }
