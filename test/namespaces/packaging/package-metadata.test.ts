@@ -31,7 +31,12 @@ describe.skipIf(reason !== null)('the Debian package', { timeout: BUILD_DEADLINE
   it('has no errors or warnings in lintian', async () => {
     // Only the tests' build is uncompressed.
     const expected = '--suppress-tags=uses-no-compression-for-control-tarball,uses-no-compression-for-data-tarball';
-    const { status, stdout, stderr } = await runCommand('lintian', [
+    // lintian leaves files in its temporary directory.
+    const scratch = mkdtempSync(join(tmpdir(), 'nyx-lintian-'));
+    onTestFinished(() => rmSync(scratch, { recursive: true }));
+    const { status, stdout, stderr } = await runCommand('env', [
+      `TMPDIR=${scratch}`,
+      'lintian',
       '--fail-on',
       'error,warning',
       expected,

@@ -15,7 +15,13 @@ import { serveReports } from './collector-starter.ts';
 function temporaryDirectory(): string {
   const directory = mkdtempSync(join(tmpdir(), 'nyx-report-'));
   mkdirSync(join(directory, 'log'));
-  onTestFinished(() => rmSync(directory, { recursive: true, force: true, maxRetries: 5 }));
+  onTestFinished(async () => {
+    // Rotating files take turns, so this waits for the earlier writes, which would create the directory again.
+    const last = new RotatingFile(join(directory, 'last'), 1);
+    last.append('.');
+    await last.drained();
+    rmSync(directory, { recursive: true, force: true, maxRetries: 5 });
+  });
   return directory;
 }
 
