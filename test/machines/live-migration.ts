@@ -106,7 +106,8 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
       await fixture.api(third).maintenance({ on: false, nodes: [], resources: [] }, { timeoutMs: DEADLINE_MS });
     },
     mayBoot: true,
-    fails: 'migrate_to',
+    // The status shows the latest failure, and the probe after maintenance mode finds the unfinished migration.
+    fails: 'monitor',
   },
   'target-manager': { meanwhile: (fixture, { target }) => fixture.killManager(target) },
   'dc-manager': { dc: 'third', meanwhile: (fixture, { third }) => fixture.killManager(third) },
@@ -199,7 +200,7 @@ class MigrationCluster {
 
   /** Returns the output of `nyxctl status` and `nyxctl why`, and the events after sequence number `since` if given. */
   async operatorView(since?: number): Promise<string> {
-    const node = (await this.session.status())?.seenBy ?? '';
+    const node = (await this.session.status())?.seenBy ?? (await this.nodesWithPower())[0] ?? '';
     const events = since === undefined ? '' : `; nyxctl events --since ${since}`;
     const { stdout, stderr } = await this.session.lab.exec(node, ['sh'], `nyxctl status; nyxctl why ${GUEST}${events}`);
     return stdout + stderr;
