@@ -11,7 +11,7 @@ import {
   unfencingDevices,
   useOf,
 } from '@nyx/config';
-import { assertNever, t } from '@nyx/foundation';
+import { assertNever, memoized, t } from '@nyx/foundation';
 import type { Controller } from '../dc/controller.ts';
 import type { Effects, InheritedCheckpoint, Input, InputOf } from '../effects.ts';
 import type { Consequence, ConsequenceOf } from '../replicated/apply/context.ts';
@@ -46,6 +46,10 @@ const CHECK_TIMER = 'local/check-devices';
 /** The first device check runs under startup load. The second one measures how long a check normally takes. */
 const SECOND_CHECK_MS = 5000;
 const CHECK_EVERY_MS = 60_000;
+
+const configuredAgents = memoized((configuration: ClusterConfiguration): readonly string[] => [
+  ...new Set(placedPrimitives(configuration).map(({ primitive }) => primitive.agent)),
+]);
 
 type UnfencingOrder = ConsequenceOf<'unfence'>;
 
@@ -243,8 +247,7 @@ export class LocalWorkHandler {
     this.holder.follow(replica, effects);
     this.#cancelMigrationsToFenced(state, effects);
     this.powerChecks.follow(replica, effects);
-    const agents = new Set(placedPrimitives(configuration).map(({ primitive }) => primitive.agent));
-    const missing = [...agents].filter(
+    const missing = configuredAgents(configuration).filter(
       (agent) => !state.agents[agent] && this.#describedIn.get(agent) !== replica.epoch,
     );
     for (const agent of missing) this.#describedIn.set(agent, replica.epoch);
