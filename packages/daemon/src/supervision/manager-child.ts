@@ -21,7 +21,7 @@ const YOUNG_HEAP = '--max-semi-space-size=4';
  * By default the old generation grows to four times its live objects before V8 collects it. With hundreds of resources,
  * the discarded plans would take most of the manager's memory.
  */
-const OLD_HEAP = '--heap-growing-percent=100';
+const OLD_HEAP = '--heap-growing-percent=75';
 
 /** The variables that tune libuv and glibc's allocator (mallopt(3)). Both read them only when the process starts. */
 export const MANAGER_ENVIRONMENT = {
