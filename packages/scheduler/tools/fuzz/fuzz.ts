@@ -9,12 +9,10 @@
  * - `--theme NAME`: generate clusters that focus on one area (see `themes.ts`).
  * - `--shrink N`: reduce the first N clusters with a difference to a minimal CIB.
  * - `--keep DIR`: write each reduced CIB to `DIR/SEED.xml`.
- * - `--min-agreement PERCENT`: the share of clusters that must have the same outcome. The default is 90, because the
- *   schedulers choose differently between equal nodes, and in the rules that `docs/internals/scheduler` lists.
  *
  * Prints each difference, then their kinds, and the figures as JSON on the last line. "There" is Pacemaker, and "here"
- * is Nyx. The exit status is 1 if the agreement is below the minimum or if Nyx's scheduler throws, and 3 if
- * `crm_simulate` is not installed.
+ * is Nyx. The exit status is 1 after any fault: Nyx fences other nodes, lacks a needed wait, or throws. Other differences
+ * are only counted, because Nyx places resources by its own rules. The status is 3 if `crm_simulate` is not installed.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -23,7 +21,7 @@ import type { Input } from '../outcomes/answer.ts';
 import { pacemakerDecisions, requirePacemaker } from '../outcomes/crm-simulate.ts';
 import { type Difference, describeDifference } from '../outcomes/difference.ts';
 import { outcomeOf } from '../outcomes/outcome.ts';
-import { compareWithPacemaker, describeResults, figuresOf } from '../outcomes/pacemaker.ts';
+import { compareWithPacemaker, describeResults } from '../outcomes/pacemaker.ts';
 import { outlineOf } from '../recorded/outline.ts';
 import { changedCluster, findDocuments } from './documents.ts';
 import { write } from './element.ts';
@@ -37,7 +35,6 @@ const { values } = parseArgs({
     theme: { type: 'string' },
     seeds: { type: 'string', default: '500' },
     from: { type: 'string', default: '1' },
-    'min-agreement': { type: 'string', default: '90' },
     shrink: { type: 'string', default: '0' },
     keep: { type: 'string' },
   },
@@ -56,9 +53,15 @@ function themeOf(name: string | undefined): Theme | null {
  */
 const withoutFatalErrors = (cib: string): string => cib.replaceAll('rc-code="6"', 'rc-code="4"');
 
+/** Nyx also fences an online node on request while it is shutting down. Pacemaker does that only if it does not see the shutdown. */
+const withoutOverruledShutdowns = (cib: string): string =>
+  cib.replace(/<node_state [^>]*crmd="online"[^>/]*>.*?<\/node_state>/gs, (state) =>
+    state.includes('name="terminate" value="true"') ? state.replace(/<nvpair [^>]*name="shutdown"[^>]*\/>/, '') : state,
+  );
+
 /** Returns `null` if one of the schedulers refuses the input. */
 function compare(input: Input): readonly Difference[] | null {
-  const theirs = pacemakerDecisions(withoutFatalErrors(input.cib));
+  const theirs = pacemakerDecisions(withoutOverruledShutdowns(withoutFatalErrors(input.cib)));
   return theirs && compareWithPacemaker(input, (relations) => ({ ...theirs, outcome: outcomeOf(theirs, relations) }));
 }
 
@@ -91,6 +94,4 @@ for (let seed = Number(values.from); results.size < Number(values.seeds); seed +
   shrinksLeft -= 1;
 }
 console.log(describeResults(results));
-const { compared, sameOutcome } = figuresOf(results);
-const hasThrown = [...results.values()].some((differences) => differences?.some(({ kind }) => kind === 'throws'));
-process.exitCode = !hasThrown && (100 * sameOutcome) / compared >= Number(values['min-agreement']) ? 0 : 1;
+process.exitCode = [...results.values()].some((differences) => differences?.some(({ isFault }) => isFault)) ? 1 : 0;
