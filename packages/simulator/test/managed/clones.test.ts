@@ -164,6 +164,9 @@ describe('a resource whose kind is changed', () => {
       };
       const change = { type: 'configure', document: document(`  ${SHAPES[to]}\n`), origin: 'new.yaml' } as const;
       expect(after(change)).toBeUndefined();
+      // An instance that is running already sets its score only in its next monitor.
+      if (to === 'promotable') cluster.runUntil(() => cluster.log.some((line) => line.startsWith('promote cache')));
+      cluster.settle();
       const all = (set: 'active' | 'promoted'): readonly string[] =>
         cluster.cluster.hosts
           .flatMap(({ agents }) => [...(agents?.[set] ?? [])])

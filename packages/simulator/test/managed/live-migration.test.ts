@@ -477,7 +477,7 @@ describe('an instance of a clone', () => {
     ['a promotable clone', `guest: { promotable: { instances: 1 }, ${ON}, primitive: { ${AGENT} } }`],
     ['the defaults', `guest: { clone: { instances: 1 }, primitive: { ${AGENT} } }\ndefaults: { ${ON} }`],
   ])('is restarted to move it, even if live migration is enabled for %s', (_, guest) => {
-    const cluster = withGuest({ document: document(`  ${guest}\n`, 3) });
+    const cluster = withGuest({ document: document(`  ${guest}\n`, 3), writesScores: true });
     const before = cluster.log.length;
     const source = cluster.placeOf('guest:0') ?? nodeOf(cluster);
     cluster.ask('node-1', { type: 'standby', nodes: [source], stopServices: true });

@@ -247,6 +247,7 @@ function healthyCluster(placement: Placement, nodeCount: number, isSlow: (typeof
     // The other checkers know a resource's limits by its name, and allow one promotion of `store`.
     isUnjudged: placement.store === DUAL,
     document: documentFor(placement, nodeCount),
+    writesScores: written?.name === 'master-store',
     agent({ kind, resource }, node) {
       const durationMs = kind === 'probe' && isSlow(resource, node) ? SLOW_PROBE_MS : 30;
       const { id, agents, manager } = scene.host(node);

@@ -229,7 +229,7 @@ describe('a promotable resource', () => {
 
   it('explains why it is not promoted if no node has a promotion score', () => {
     const document = onData().replace(/ {2}- \{ locate: promoted.*\n/g, '');
-    const cluster = Scene.started({ document });
+    const cluster = Scene.started({ document, writesScores: true });
     expect(nodesWith(cluster, 'promoted')).toEqual([]);
     const status = cluster
       .core('node-1')

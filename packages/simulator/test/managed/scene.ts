@@ -47,6 +47,8 @@ export interface SceneOptions {
   readonly documents?: Readonly<Record<string, string>>;
   /** Overrides the timing or outcome of an agent run. Returns `null` for a normal run. */
   readonly agent?: (operation: OperationInFlight, node: string) => Partial<AgentRun> | null;
+  /** If true, the test writes the promotion scores, and the agents set none. */
+  readonly writesScores?: boolean;
   /** Returns whether the target's fence device currently works. */
   readonly deviceWorks?: (target: string) => boolean;
   readonly deviceMs?: number;
@@ -145,6 +147,7 @@ export class Scene {
       (words) => this.#traceLines.push(`${(cluster.queue.nowMs / 1000).toFixed(3).padStart(9)} ${words}`),
     );
     this.cluster = cluster;
+    if (options.writesScores) cluster.scores.isSetByOthers = () => true;
     cluster.ring.watchdogs.begin(cluster.ring.hosts);
     for (const host of cluster.hosts) host.document = documents[host.name] ?? text;
     if (!isUnjudged)

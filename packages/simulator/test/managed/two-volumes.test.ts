@@ -64,7 +64,7 @@ function claim(scene: Scene, id: string, node: string): void {
 }
 
 function started(shape: Shape, ids = ['a', 'b']): Scene {
-  const scene = Scene.started({ document: documentOf(shape, ids) });
+  const scene = Scene.started({ document: documentOf(shape, ids), writesScores: true });
   for (const node of NODES) for (const id of ids) setScore(scene, id, node, '10000');
   expect(scene.placeOf('web')).toBe('node-1');
   return scene;

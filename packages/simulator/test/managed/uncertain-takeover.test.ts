@@ -12,7 +12,7 @@ function started(agent: string, replicaScore: string | null, constraint = ''): S
   const text = document(constraint, 2, { resources: [...GROUP, DATA] })
     .replace(/.*locate: promoted.*\n/g, '')
     .replace('"ocf:linbit:drbd"', agent);
-  const scene = Scene.started({ document: text });
+  const scene = Scene.started({ document: text, writesScores: true });
   for (const [owner, value] of Object.entries({ 'node-1': '100', 'node-2': replicaScore }))
     if (value !== null) scene.write(owner, { scope: 'transient', owner, name: `master-${DATA}`, value, delayMs: null });
   scene.settle();

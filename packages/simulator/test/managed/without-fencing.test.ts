@@ -88,6 +88,7 @@ it('a new probe of a crashed former primary that cannot be stopped leaves the se
   const scene = Scene.started({
     ...TAKES_OVER,
     document: document(db, 2, { fencing: 'unfenced', resources: [] }),
+    writesScores: true,
     // As with PAF: the monitor reports a failed primary, and every other action fails.
     agent: ({ kind }, node) => {
       if (!hasCrashed || node !== 'node-1' || kind === 'notify') return null;

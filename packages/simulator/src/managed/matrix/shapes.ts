@@ -106,7 +106,7 @@ function constraintsOf(settings: CellSettings, layers: readonly Layer[], nodes: 
   const ofLayer = ({ id, clone }: Layer, index: number): readonly object[] => {
     const below = layers[index - 1];
     const isOnPromoted = below?.clone === 'promotable';
-    // The simulated agents set no promotion scores, so constraints must.
+    // The simulated agents set the same score on every node, so constraints choose the primary.
     const scores = nodes.map((node) => ({ locate: `promoted ${id}`, prefer: node, score: node === HOME ? 11 : 10 }));
     const isBanned = settings.isBanned && !below;
     return [

@@ -25,6 +25,7 @@ export class ShapeAgents implements ManagedChecker {
     this.#operators = operators;
     this.#behavior = behavior;
     this.#random = random;
+    cluster.scores.isSetByOthers = () => true;
   }
 
   #isLow(key: string): boolean {

@@ -61,6 +61,7 @@ export class DrbdVolume implements ManagedChecker {
     this.#cluster = cluster;
     this.#replicas = new Map(cluster.hosts.slice(0, 2).map((host) => [host, new Replica()]));
     this.#terms = terms;
+    cluster.scores.isSetByOthers = (thing) => thing === DATA;
   }
 
   get #isLinkUp(): boolean {

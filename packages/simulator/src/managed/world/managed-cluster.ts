@@ -28,6 +28,7 @@ import { type AgentRun, HostAgents } from './host-agents.ts';
 import { ManagedHost } from './managed-host.ts';
 import { ManagerProcess } from './manager-process.ts';
 import { buildManager } from './production-manager.ts';
+import { PromotionScores } from './promotion-scores.ts';
 import { runResourceAgent } from './resource-agent-work.ts';
 import { RingConnection } from './ring-connection.ts';
 import { SignsOfLife } from './signs-of-life.ts';
@@ -84,6 +85,7 @@ export class ManagedCluster implements Checker {
   readonly devices = new FenceDevices(this);
   readonly watchdogs = new WitnessWatchdogs(this);
   readonly witness: WitnessStores;
+  readonly scores: PromotionScores;
   /** The hosts whose web server answers no request until it is stopped. */
   readonly hungServers = new Set<ManagedHost>();
   /** The hosts that may write to the shared disk. Relevant only with fabric fencing. */
@@ -127,6 +129,8 @@ export class ManagedCluster implements Checker {
       const skewMs = random.stream(`clock ${node.id}`).unit() * terms.clockSkewMaxMs;
       return new ManagedHost(node, disk, terms.document, skewMs);
     });
+    this.scores = new PromotionScores(this.hosts);
+    this.addChecker(this.scores);
     this.#lookLater();
   }
 
