@@ -211,7 +211,7 @@ function resource(chunk: Chunk): fc.Arbitrary<ResourceConfiguration> {
       ordered: fc.boolean(),
       notify: fc.option(fc.boolean()),
       promotion: isPromotable
-        ? fc.record({ maximum: fc.integer({ min: 1, max: 3 }), perNode: fc.constant(1) })
+        ? fc.record({ maximum: fc.integer({ min: 1, max: 3 }), perNode: fc.constant(1), hasScores: fc.boolean() })
         : fc.constant(null),
       meta: isPromotable ? promotableMeta : someMeta,
     })

@@ -9,6 +9,7 @@ import {
   type ResourceConfiguration,
   type ResourceMeta,
   type WrittenMeta,
+  withoutNumber,
 } from '@nyx/config';
 import { marked, resourceId } from '@nyx/foundation';
 import {
@@ -21,8 +22,11 @@ import {
   type PrimitiveModel,
   parseIntervalMs,
   parseScore,
+  primitivesIn,
   type ResourceAgent,
   type ResourceModel,
+  resourceActivity,
+  setsPromotionScores,
 } from '@nyx/scheduler';
 import { nodeIn, writable } from './convert-constraints.ts';
 import { bounded, convertOperations, DAY, type Instances } from './convert-operations.ts';
@@ -82,6 +86,8 @@ function convertClone(conversion: ResourceConversion, model: CloneModel): CloneC
   const perNode = unique ? count('clone-node-max', 1, 1) : 1;
   const instances = meta['clone-max'] === undefined ? null : count('clone-max', 1, 1);
   const most = instances ?? 1000;
+  const hasScores = !isPromotable || !isPromotedWithoutScores(conversion.model, model);
+  if (!hasScores) conversion.decisions.set(model.id, WITHOUT_SCORES);
   return {
     kind: 'clone',
     id: copied.id,
@@ -97,11 +103,30 @@ function convertClone(conversion: ResourceConversion, model: CloneModel): CloneC
       ? {
           maximum: Math.min(most, count('promoted-max', 1, 1)),
           perNode: Math.min(perNode, count('promoted-node-max', 1, 1)),
+          hasScores,
         }
       : null,
     // The meta attributes of the wrapped resource take precedence over those of the clone.
     meta: { ...convertMeta(model.meta), ...convertWhen(conversion, model.id, model.conditionalMeta), ...copied.meta },
   };
+}
+
+const WITHOUT_SCORES = toDecide(
+  'an instance is promoted although no node has a promotion score, so the clone gets "promotion-scores: false", and its location constraints choose the primary. If the agent does set scores, remove that setting: a replica with outdated data could be promoted',
+);
+
+/** A running primary without any score shows that the agent sets none. A stopped clone shows nothing. */
+function isPromotedWithoutScores(cluster: ClusterModel, clone: CloneModel): boolean {
+  if (setsPromotionScores(clone)) return false;
+  const ids = new Set(primitivesIn(clone).map(({ id }) => id));
+  const names = new Set([...ids].map((id) => `master-${id}`));
+  const isScored = cluster.nodes.some(({ attributes, transientAttributes }) =>
+    Object.keys({ ...attributes, ...transientAttributes }).some((name) => names.has(withoutNumber(name))),
+  );
+  return (
+    !isScored &&
+    resourceActivity(cluster).some(({ resource, role }) => role === 'Promoted' && ids.has(withoutNumber(resource)))
+  );
 }
 
 /** Any count that Nyx accepts would start or promote an instance that Pacemaker holds back. */

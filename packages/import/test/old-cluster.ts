@@ -21,6 +21,8 @@ export interface OldCluster {
   readonly nodelist?: string;
   readonly rest?: string;
   readonly beside?: boolean;
+  /** The `node_state` elements. */
+  readonly status?: string;
 }
 
 export const NOW_MS = 1_700_000_000_000;
@@ -57,7 +59,7 @@ export function filesOf(cluster: OldCluster): { readonly cib: string; readonly c
       <nodes>${names.map((name, index) => `<node id="${index + 1}" uname="${name}"/>`).join('')}</nodes>
       <resources>${resources}</resources><constraints>${constraints}</constraints>${cluster.defaults ?? ''}
       ${topology.length > 0 ? `<fencing-topology>${topology.join('')}</fencing-topology>` : ''}
-      </configuration><status/></cib>`,
+      </configuration><status>${cluster.status ?? ''}</status></cib>`,
     corosync: `totem {\nversion: 2\n${totem}\n}\nnodelist {\n${nodes.join('\n')}\n${nodelist}\n}
       quorum {\nprovider: corosync_votequorum\n${quorum}\n}\n${rest}`,
   };

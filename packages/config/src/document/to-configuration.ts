@@ -177,7 +177,11 @@ function clone(id: string, value: CloneValue): CloneConfiguration {
     notify: settings.notify ?? null,
     promotion:
       'promotable' in value
-        ? { maximum: value.promotable.promoted ?? 1, perNode: value.promotable['promoted-per-node'] ?? 1 }
+        ? {
+            maximum: value.promotable.promoted ?? 1,
+            perNode: value.promotable['promoted-per-node'] ?? 1,
+            hasScores: value.promotable['promotion-scores'] ?? true,
+          }
         : null,
     meta: meta(value),
   };

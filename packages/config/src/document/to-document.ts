@@ -197,6 +197,7 @@ const cloneEntry = ({ promotion, ...clone }: CloneConfiguration): DocumentPart =
   >({
     promoted: promotion && unless(1, promotion.maximum),
     'promoted-per-node': promotion && unless(1, promotion.perNode),
+    'promotion-scores': promotion && unless(true, promotion.hasScores),
     instances: clone.instances,
     'per-node': unless(1, clone.perNode),
     minimum: unless(0, clone.minimum),

@@ -232,10 +232,13 @@ export interface ResourceGroup {
   readonly meta: WrittenMeta;
 }
 
-/** The maximum number of promoted instances, in total and per node. */
-export interface PromotionLimits {
+/** Which instances of a clone are promoted. */
+export interface PromotionSettings {
+  /** The maximum number of promoted instances in the cluster. */
   readonly maximum: number;
   readonly perNode: number;
+  /** False if the agent never sets promotion scores, so that locations of the promoted role supply them. */
+  readonly hasScores: boolean;
 }
 
 /**
@@ -259,8 +262,8 @@ export interface CloneConfiguration {
   readonly ordered: boolean;
   /** Whether instances receive clone notifications. `null` enables them if the agent supports `notify`. */
   readonly notify: boolean | null;
-  /** The limits on promoted instances, or `null` if the clone is not promotable. */
-  readonly promotion: PromotionLimits | null;
+  /** `null` if the clone is not promotable. */
+  readonly promotion: PromotionSettings | null;
   readonly meta: WrittenMeta;
 }
 

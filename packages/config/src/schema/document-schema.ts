@@ -280,6 +280,9 @@ const Promotable = Mapping(
       {
         promoted: Instances(1, 'The maximum number of promoted instances. Default: 1.'),
         'promoted-per-node': Instances(1, 'The maximum number of promoted instances per node. Default: 1.'),
+        'promotion-scores': Flag(
+          'Whether the agent sets promotion scores. If false, a location of the promoted role allows a promotion. Default: true.',
+        ),
         ...cloneSettings,
       },
       { description: 'The number of instances and promoted instances, and other clone options.' },

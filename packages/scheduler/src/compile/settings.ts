@@ -34,6 +34,7 @@ export function cloneSettings(model: ClusterModel, { id, meta: own, child }: Clo
     isPromotable,
     promoted: isPromotable ? metaNumber(meta, 'promoted-max', 1) : 0,
     promotedPerNode: isPromotable ? metaNumber(meta, 'promoted-node-max', 1) : 0,
+    hasPromotionScores: metaFlag(meta, 'promotion-scores', true),
     isUnique,
     isOrdered: metaFlag(meta, 'ordered', false),
     isInterleaved: metaFlag(meta, 'interleave', false),

@@ -50,6 +50,8 @@ export interface CloneSettings {
   /** The most promoted instances in the cluster. 0 unless the clone is promotable. */
   readonly promoted: number;
   readonly promotedPerNode: number;
+  /** False if the agent never sets promotion scores. */
+  readonly hasPromotionScores: boolean;
   /** False if the instances are interchangeable. A node's history then has one entry for all of them. */
   readonly isUnique: boolean;
   readonly isOrdered: boolean;

@@ -4,7 +4,7 @@
  * Meta attributes keep their Pacemaker names, which operators know: `target-role`, `is-managed`, `migration-threshold`,
  * `failure-timeout`, `resource-stickiness`, `priority`, `multiple-active`, `requires`, `allow-migrate`, `critical`,
  * `maintenance`; for clones `clone-max`, `clone-node-max`, `clone-min`, `promoted-max`, `promoted-node-max`,
- * `promotable`, `globally-unique`, `interleave`, `ordered`, `notify`.
+ * `promotable`, `globally-unique`, `interleave`, `ordered`, `notify`. Only Nyx has `promotion-scores`.
  * Durations in meta attributes are strings with a unit.
  */
 import type { OnFail } from './on-fail.ts';

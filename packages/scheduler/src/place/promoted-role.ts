@@ -108,9 +108,13 @@ function ratingOf(
   }
   const negative = members.find(({ slot }) => slot.group !== null && slot.priority < 0);
   if (negative) bans.push({ kind: 'negative-priority', source: negative.slot.primitive.id });
+  // Only the agent knows whether an instance has current data, so no constraint makes up for its score before a promotion.
+  const ofAgent = isPromoted ? total : sumOf(scores);
+  const consent = numbered?.clone.hasPromotionScores ? ofAgent : total;
   // Stickiness can keep an instance on a node that the clone avoids, but does not make that node fit for the promotion.
-  const lowest = Math.min(total, sumOf(inherited));
-  if (total <= 0 && scores.length < members.length) bans.push({ kind: 'no-promotion-score', source: top });
+  const lowest = Math.min(total, ofAgent, sumOf(inherited));
+  if (Math.min(consent, total) <= 0 && scores.length < members.length)
+    bans.push({ kind: 'no-promotion-score', source: top });
   else if (lowest < 0) bans.push({ kind: 'negative-total', source: String(lowest) });
   return { bans, preferences: [...support, ...inherited], total, rank };
 }

@@ -32,7 +32,7 @@ export interface Ban {
    * | `health` | The node is unhealthy. | the strategy |
    * | `fabric-fenced` | The resource needs unfencing, which has failed. | the error |
    * | `negative-total` | The scores add up to less than 0. | the sum |
-   * | `no-promotion-score` | Neither the agent nor a constraint asks for the promotion. | the clone |
+   * | `no-promotion-score` | The agent has set no score, and no constraint may stand in for it. | the clone |
    * | `role-in-doubt` | An instance that the cluster does not control may still be promoted. | that slot |
    * | `quorum-freeze` | The partition has no quorum, so it keeps its promotions where they are. | the clone |
    * | `negative-priority` | A member of the cloned group has a negative priority. | that primitive |

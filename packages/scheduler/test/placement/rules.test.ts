@@ -392,6 +392,7 @@ check('clones', [
 ]);
 
 const DATA = { resources: [promotable('data')], now: 'data* | data' };
+const UNSCORED = { ...DATA, resources: [promotable('data', { 'promotion-scores': 'false' })] };
 const FROZEN = {
   ...DATA,
   scores: { data: [10, 5] },
@@ -418,10 +419,32 @@ check('promotion', [
   ['the role stays at equal scores', { ...DATA, now: 'data | data*', scores: { data: [5, 5] } }, 'data | data*'],
   ['no instance is promoted without a score', { ...DATA, constraints: [locate('data', 'n1', 500)] }, 'data | data'],
   ['nor with a negative one', { ...DATA, scores: { data: [-1, null] } }, 'data | data'],
+  ...[locate('promoted data', 'n2', MUST), move('promoted data', 'n2')].flatMap((constraint) =>
+    [null, -1].map(
+      (score): Row => [
+        `"${constraint.id}" causes no promotion if the score is ${score}`,
+        { ...DATA, scores: { data: [5, score] }, constraints: [constraint] },
+        'data* | data',
+      ],
+    ),
+  ),
+  ...[null, -1].map(
+    (score): Row => [
+      `a location of the promoted role keeps a running primary whose score is ${score}`,
+      { ...DATA, scores: { data: [score, 5] }, constraints: [locate('promoted data', 'n1', 100)] },
+      'data* | data',
+    ],
+  ),
   [
-    'a location of the promoted role supplies a score',
-    { ...DATA, constraints: [locate('promoted data', 'n2', 1)] },
+    'with promotion-scores: false, a location of the promoted role supplies a score',
+    { ...UNSCORED, constraints: [locate('promoted data', 'n2', 1)] },
     'data | data*',
+  ],
+  ['but no other node is promoted', { ...UNSCORED, now: 'data | data' }, 'data | data'],
+  [
+    'and a negative score still forbids the promotion',
+    { ...UNSCORED, scores: { data: [null, -1] }, constraints: [locate('promoted data', 'n2', 100)] },
+    'data | data',
   ],
   ['a dependent supplies none', { ...SERVED, constraints: [...SERVED.constraints, move('web', 'n2')] }, 'data | data'],
   [

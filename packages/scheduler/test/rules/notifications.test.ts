@@ -61,8 +61,8 @@ it('starts and notifies all instances of an interleaved clone after a promotion 
     nodes: ['n1', 'n2'],
     resources: `<clone id="c">${meta('cp', 'promotable')}<primitive id="a" ${agent}/></clone>
       <clone id="d">${meta('di', 'interleave')}${meta('dn', 'notify')}<primitive id="b" ${agent}/></clone>`,
-    constraints: `<rsc_location id="l" rsc="c" node="n1" role="Promoted" score="10"/>
-      <rsc_order id="o" first="c" first-action="promote" then="d" then-action="start"/>`,
+    constraints: '<rsc_order id="o" first="c" first-action="promote" then="d" then-action="start"/>',
+    transient: { n1: { 'master-a': '10' } },
   });
   expect(changesOf(cib)).toContain('Start b:1 n2');
   expect(actionsOf(cib).filter((action) => action.includes('notify'))).toEqual([

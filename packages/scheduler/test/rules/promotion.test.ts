@@ -5,6 +5,7 @@ import { changesOf, type Done, did, PROBED, planOf, type SmallCib, STARTED, smal
 const STATEFUL = 'class="ocf" provider="pacemaker" type="Stateful"';
 const promotable = (id: string, inside: string): string =>
   `<clone id="${id}"><meta_attributes id="${id}-meta"><nvpair id="${id}-p" name="promotable" value="true"/>
+    <nvpair id="${id}-s" name="promotion-scores" value="false"/>
     <nvpair id="${id}-m" name="promoted-max" value="2"/></meta_attributes>${inside}</clone>`;
 const stateful = (id: string): string => `<primitive id="${id}" ${STATEFUL}/>`;
 const preference = (resource: string, node: string, score: number): string =>

@@ -29,6 +29,7 @@ export function cloneAttributes({ state, configuration }: ConfiguredState, clone
             promotable: 'true',
             'promoted-max': String(promotion.maximum),
             'promoted-node-max': String(promotion.perNode),
+            ...(!promotion.hasScores && { 'promotion-scores': 'false' }),
           },
   };
   return Object.assign({}, ...Object.values(byOption));

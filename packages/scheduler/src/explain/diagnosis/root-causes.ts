@@ -3,6 +3,7 @@
 import { joinClauses, listed, t } from '@nyx/foundation';
 import { stripInstance } from '../../model/names.ts';
 import { formatScore, parseScore } from '../../model/score.ts';
+import { setsPromotionScores } from '../../model/scoring-agents.ts';
 import type { Ban } from '../../plan/comparison.ts';
 import type { ResourceAssignment } from '../../plan/schedule.ts';
 import { banWords } from '../words.ts';
@@ -83,7 +84,24 @@ export function promotionScoreCause(lookup: PlanIndex, { resource }: ResourceAss
     const sentence = t`the agent of ${base} does not allow promotion on ${node} (its promotion score is ${formatScore(score)})`;
     return plainCause(sentence, { remedy: ask });
   }
+  const clone = lookup.cloneOf(resource);
+  if (clone?.meta['promotion-scores'] === 'false') {
+    return {
+      key: `${base} has no location of its promoted role`,
+      nodes: [node],
+      say: (nodes) =>
+        t`${clone.id} has promotion-scores: false, and no constraint prefers ${listed(nodes)} for its promoted role`,
+      remedy: remedy({ instructions: t`add a location constraint for the promoted role of ${clone.id}` }),
+      behind: [],
+    };
+  }
   const isAnywhere = lookup.model.nodes.some(({ name }) => lookup.attribute(name, attribute) !== null);
+  // An agent that is known to set scores withholds them for a reason, so the setting must not be suggested for it.
+  const mayNeverScore = !isAnywhere && clone !== null && !setsPromotionScores(clone);
+  const setting = remedy({
+    ...ask,
+    instructions: t`find out why the agent does not allow promotion (see \`nyxctl logs ${base}\`); only if it never sets promotion scores, set promotion-scores: false under promotable, and add a location constraint for the promoted role`,
+  });
   return {
     key: `${base} has no promotion score`,
     nodes: [node],
@@ -91,7 +109,7 @@ export function promotionScoreCause(lookup: PlanIndex, { resource }: ResourceAss
       isAnywhere
         ? t`the agent of ${base} has not allowed promotion on ${listed(nodes)} (the promotion score ${attribute} is not set there)`
         : t`the agent of ${base} has not allowed promotion on ${listed(nodes)} (the promotion score ${attribute} is not set on any node)`,
-    remedy: ask,
+    remedy: mayNeverScore ? setting : ask,
     behind: [],
   };
 }
