@@ -142,6 +142,7 @@ function assessed(
     countdownFor: () => null,
     allowsRetry: () => true,
     attemptFor: () => null,
+    movesForRoom: () => [],
     recoveryAdviceFor: () => null,
     absenceOf: () => null,
     canPowerOn: () => false,

@@ -30,6 +30,7 @@ export { setsPromotionScores } from './model/scoring-agents.ts';
 export { withSharedNames } from './model/shared-names.ts';
 export type { PresentFailure, ResourceActivity } from './observe/resource-activity.ts';
 export type * from './plan/comparison.ts';
+export { type MoveForRoom, movesForRoom } from './plan/lookups.ts';
 export type * from './plan/schedule.ts';
 export * from './replay.ts';
 export { parseIntervalMs } from './rules/calendar.ts';

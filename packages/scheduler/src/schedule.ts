@@ -10,11 +10,10 @@ import type { ClusterModel } from './model/cluster-model.ts';
 import { primitivesIn } from './model/resource-tree.ts';
 import type { ObservedNode, ObservedSlot } from './observe/observation.ts';
 import { type ObservedCluster, observe } from './observe/observe.ts';
-import { place } from './place/place.ts';
 import type { ExplainedTarget } from './place/placement.ts';
 import type { AssignedRole, NodeVerdict, ResourceAssignment, Schedule } from './plan/schedule.ts';
+import { planWithReadyMoves } from './postpone.ts';
 import { nextChange } from './rules/next-change.ts';
-import { sequence } from './sequence/sequence.ts';
 
 /**
  * Computes the plan for `model`. Deterministic: equal models give byte-identical plans.
@@ -25,15 +24,13 @@ export function schedule(model: ClusterModel): Schedule {
   checkModel(model);
   const cluster = observe(model);
   const { slots, observation } = cluster;
-  const placement = place(cluster);
-  const { graph, summary } = sequence({ ...cluster, placement });
-  const resources = slots.map((slot) =>
-    describeAssignment(slot, observation.slots.get(slot.id), placement.get(slot.id)),
-  );
+  const { targets, graph, summary, postponed } = planWithReadyMoves(cluster);
+  const resources = slots.map((slot) => describeAssignment(slot, observation.slots.get(slot.id), targets.get(slot.id)));
   return {
     assignment: { resources },
     graph,
     summary,
+    postponed,
     nodes: [...observation.nodes.values()].map(describeNode),
     recheckAtMs: recheckAt(cluster),
     blocked: summary.flatMap((entry) =>

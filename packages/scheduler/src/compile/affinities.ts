@@ -6,6 +6,7 @@
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { ColocationConstraint, ConstraintRole, OrderConstraint } from '../model/constraint.ts';
 import { INFINITY } from '../model/score.ts';
+import { lastNeeded, stageOf, type Waits, waitsOf } from './needed-members.ts';
 import { type Referent, referentsOf } from './referents.ts';
 import type { Slot } from './slot.ts';
 
@@ -37,6 +38,7 @@ export function compileAffinities(model: ClusterModel, slots: readonly Slot[]): 
   if (colocations.length + orders.length === 0) return [];
   const referents = referentsOf(model.resources);
   const slotsOf = Map.groupBy(slots, ({ top }) => top);
+  const waits = waitsOf(model, referents);
   const between = (dependent: string, primary: string, tie: (dependent: Named, primary: Named) => Affinity[]) => {
     const [one, other] = [dependent, primary].map((id) => {
       const referent = referents.get(id);
@@ -45,7 +47,9 @@ export function compileAffinities(model: ClusterModel, slots: readonly Slot[]): 
     return one && other && one.top !== other.top ? tie(one, other) : [];
   };
   return [
-    ...colocations.flatMap((each) => between(each.dependent, each.primary, (...ends) => configured(each, ...ends))),
+    ...colocations.flatMap((each) =>
+      between(each.dependent, each.primary, (...ends) => configured(each, ...ends, waits)),
+    ),
     ...orders.flatMap((each) =>
       'sets' in each ? [] : between(each.then, each.first, (...ends) => interleaved(each, ...ends)),
     ),
@@ -54,7 +58,7 @@ export function compileAffinities(model: ClusterModel, slots: readonly Slot[]): 
 
 const isPromotable = ({ slot }: Named): boolean => slot?.instance?.clone.isPromotable === true;
 
-function configured(constraint: ColocationConstraint, dependent: Named, primary: Named): Affinity[] {
+function configured(constraint: ColocationConstraint, dependent: Named, primary: Named, waits: Waits): Affinity[] {
   const { id, nodeAttribute = '#uname', influence = dependent.slot?.isCritical ?? true } = constraint;
   const lacksRole = (end: Named, role?: ConstraintRole): boolean => role === 'Promoted' && !isPromotable(end);
   if (lacksRole(dependent, constraint.dependentRole) || lacksRole(primary, constraint.primaryRole)) return [];
@@ -68,8 +72,8 @@ function configured(constraint: ColocationConstraint, dependent: Named, primary:
     primary: {
       top: primary.top.id,
       role: primaryRole === 'Promoted' || primaryRole === 'Unpromoted' ? primaryRole : null,
-      // A resource that needs a group needs all of it. Any part of a group is enough to attract or repel.
-      member: score >= INFINITY ? primary.last : primary.first,
+      // Any part of a group is enough to attract or repel.
+      member: score >= INFINITY ? lastNeeded(waits, primary, stageOf(dependent, role === 'Promoted')) : primary.first,
     },
     score,
     attribute: nodeAttribute === '#uname' ? null : nodeAttribute,

@@ -94,6 +94,7 @@ const BANS: Readonly<Record<Ban['kind'], (source: string) => string>> = {
   instance: (clone) => t`${clone} does not run on that node`,
   group: (slot) => t`${stripInstance(slot)} does not run on that node`,
   'clone-limit': (clone) => t`${clone} already has its maximum number of instances on that node`,
+  retry: (id) => t`the retry of ${id} has not succeeded yet, and displaces no resource`,
   utilization: () => t`node capacity`,
 };
 

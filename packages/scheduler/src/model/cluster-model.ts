@@ -108,6 +108,12 @@ export interface ClusterModel {
     readonly atMs: number;
     readonly untriedOn: readonly string[];
   }[];
+  /** The retries whose operation has not succeeded yet on any node. Each resource is named as in the operation history. */
+  readonly attempts?: readonly {
+    readonly resource: string;
+    readonly node: string;
+    readonly operation: 'start' | 'promote';
+  }[];
   /** The primitives that are never tried again despite their failures. Used only for explanations. */
   readonly withoutRetry?: readonly string[];
   /** The primitives whose failures on a node keep a stale replica from being promoted. Used only for explanations. */

@@ -41,6 +41,8 @@ export interface NodeModel {
    * stop).
    */
   readonly fenceRequested?: PlanReason;
+  /** True if the node may be unable to carry out operations, so that no move to another node waits for them. */
+  readonly isUnfit?: boolean;
   /** If true, a failed stop on this node blocks the resource instead of causing fencing. Pacemaker has no equivalent. */
   readonly blocksOnFailedStop?: boolean;
   /**

@@ -9,12 +9,11 @@ import type { PlanReason } from '../model/plan-reason.ts';
 import { addScores } from '../model/score.ts';
 import { hasOtherParameters } from '../settings/digests.ts';
 import type { LocatedSlot } from './locate.ts';
-import type { FailureBan, ObservedNode, ObsoleteFailure } from './observation.ts';
+import type { FailureBan, ObservedNode, ObservedSlot, ObsoleteFailure } from './observation.ts';
 import { configuredOnFail } from './on-fail.ts';
 import type { Report } from './reports.ts';
 
-export interface FailureEffects {
-  readonly bans: readonly FailureBan[];
+export interface FailureEffects extends Pick<ObservedSlot, 'bans' | 'failedOn'> {
   readonly obsoleteFailures: readonly ObsoleteFailure[];
 }
 
@@ -28,7 +27,7 @@ export function failureEffects(
   const bans: FailureBan[] = [];
   const obsoleteFailures: ObsoleteFailure[] = [];
   const failed = reports.filter(({ failures, failCounts }) => failures.length + failCounts.length > 0);
-  if (failed.length === 0) return { bans, obsoleteFailures };
+  if (failed.length === 0) return { bans, failedOn: NOWHERE, obsoleteFailures };
   for (const [{ name }, here] of Map.groupBy(failed, ({ node }) => node)) {
     const node = nodes.get(name);
     if (!node) continue;
@@ -41,7 +40,18 @@ export function failureEffects(
     if (reason && canClear && here.some(hasAnythingToClear))
       obsoleteFailures.push({ slot: slot.id, node: name, reason });
   }
-  return { bans, obsoleteFailures };
+  const failedOn = { start: nodesFailing('start', failed), promote: nodesFailing('promote', failed) };
+  return { bans, failedOn, obsoleteFailures };
+}
+
+const NOWHERE: ObservedSlot['failedOn'] = { start: new Set(), promote: new Set() };
+
+function nodesFailing(operation: string, reports: readonly Report[]): ReadonlySet<string> {
+  const isFailing = ({ failCounts, haveCountsExpired, results }: Report): boolean => {
+    const latest = results.findLast(({ record }) => record.operation === operation && record.status !== 'pending');
+    return !haveCountsExpired && failCounts.some((count) => count.operation === operation) && latest?.failure !== null;
+  };
+  return new Set(reports.filter(isFailing).map(({ node }) => node.name));
 }
 
 const hasAnythingToClear = ({ failCounts, failures }: Report): boolean =>

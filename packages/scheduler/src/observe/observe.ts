@@ -43,6 +43,7 @@ export function observe(written: ClusterModel): ObservedCluster {
       isBlocked,
       migration,
       bans: each.isMultipleActive ? [...common.bans, ...multipleActiveBans(each)] : common.bans,
+      failedOn: common.failedOn,
       promotionScores: common.promotionScores,
     });
   }
@@ -116,8 +117,9 @@ function commonFacts(
     const found = recordsOf(model, node, slot, report);
     records.set(node.name, isAnonymous ? { ...found, definition: null, monitors: [] } : found);
   }
-  const { bans, obsoleteFailures } = failureEffects(model, nodes, slot, reports);
-  return { knownOn, records, promotionScores: promotionScoresOf(nodes, slot, reports), bans, obsoleteFailures };
+  const { bans, failedOn, obsoleteFailures } = failureEffects(model, nodes, slot, reports);
+  const promotionScores = promotionScoresOf(nodes, slot, reports);
+  return { knownOn, records, promotionScores, bans, failedOn, obsoleteFailures };
 }
 
 /** Adds the details of the node on which an instance of an anonymous clone is active. */

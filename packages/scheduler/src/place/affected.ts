@@ -50,6 +50,26 @@ function awaitsScore(context: Context, link: Link, node: PlacementNode): boolean
 }
 
 /**
+ * Returns the placeables that follow the unpromoted role of a clone whose primary the decision may choose. They have no say in it,
+ * because promoting a lagging replica for a backup or a read-only address can lose writes.
+ */
+function followersOfReplicas({ links, ranks }: Context, decided: Placeable, unit: Unit): ReadonlySet<Placeable> {
+  const service = ranks.get(decided)?.service ?? new Set([decided]);
+  const dependentsOf = (placeable: Placeable, counts: (link: Link) => boolean): readonly Placeable[] =>
+    links
+      .toDependents(placeable)
+      .filter(counts)
+      .map(({ dependent }) => dependent);
+  // A running instance takes its role along. One that needs a node becomes a replica, and may go where it is needed.
+  const ownRole = unit.currentNode ? dependentsOf(decided, ({ kind }) => kind === 'instance') : [];
+  const direct = [...service, ...ownRole].flatMap((part) => dependentsOf(part, ({ isUnpromoted }) => isUnpromoted));
+  return closure(
+    direct.filter((each) => !service.has(each)),
+    (placeable) => dependentsOf(placeable, (link) => isNeed(link) && !service.has(link.dependent)),
+  );
+}
+
+/**
  * Returns `decided` and then the affected placeables, in the order of their decisions. With the scope `service`, only those of the
  * same service. A chain of resources that avoid each other is followed for one step.
  */
@@ -61,8 +81,10 @@ export function affectedBy(
 ): readonly Affected[] {
   const { allocation, links, ranks, disregarded } = context;
   const service = ranks.get(decided)?.service;
+  const ofReplicas = followersOfReplicas(context, decided, unit);
   const isOpen = (placeable: Placeable): boolean =>
     allocation.isWaiting(placeable) &&
+    !ofReplicas.has(placeable) &&
     !disregarded.get(unit)?.has(placeable) &&
     (scope === 'all' || service?.has(placeable) === true);
   const followers = (placeables: Iterable<Placeable>, counts: (link: Link) => boolean): readonly Placeable[] =>

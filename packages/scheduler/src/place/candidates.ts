@@ -8,15 +8,14 @@ import type { Outcome } from './forecast.ts';
 import type { Unit } from './placeable.ts';
 
 /** What remains of a decision. The forecasts for the other nodes would take much memory. */
-export interface Choice {
-  readonly chosen: Fit | null;
+export interface Choice extends Pick<Decision, 'chosen' | 'optionalMove'> {
   /** What the forecast for the chosen node expects of the other affected placeables. */
   readonly expected: readonly Outcome[];
   /** For each member, one for each node in the order of their names. The members share the scores of their unit. */
   readonly candidates: readonly (readonly Candidate[])[];
 }
 
-export function choiceOf({ members }: Unit, { fits, forecasts, chosen, lostBy }: Decision): Choice {
+export function choiceOf({ members }: Unit, { fits, forecasts, chosen, lostBy, optionalMove }: Decision): Choice {
   const outcomesOn: (readonly Outcome[] | undefined)[] = fits.map(() => undefined);
   for (const { fit, outcomes } of forecasts) outcomesOn[fit.node.index] = outcomes;
   const candidates = members.map((): Candidate[] => []);
@@ -35,7 +34,7 @@ export function choiceOf({ members }: Unit, { fits, forecasts, chosen, lostBy }:
       own.push(member < running ? candidate : { ...candidate, bans: bansOf(fit, member) });
     });
   }
-  return { chosen, expected: (chosen && outcomesOn[chosen.node.index]?.slice(1)) ?? [], candidates };
+  return { chosen, optionalMove, expected: (chosen && outcomesOn[chosen.node.index]?.slice(1)) ?? [], candidates };
 }
 
 /** Most units affect no other, and `flatMap` is slow. */

@@ -8,7 +8,7 @@ import { INFINITY } from '../model/score.ts';
 import { type Criterion, isMove, type LostBy, type Preference } from '../plan/comparison.ts';
 import type { Affected } from './affected.ts';
 import type { Context } from './fit.ts';
-import { bansIn, type Forecast, type Outcome, runningIn, stayingIn } from './forecast.ts';
+import { arrivalsIn, bansIn, type Forecast, type Outcome, runningIn, stayingIn } from './forecast.ts';
 import { type Placeable, type PlacementNode, sumOf, type Unit } from './placeable.ts';
 
 export interface Comparison {
@@ -42,7 +42,15 @@ function* testsOf(comparison: Comparison): Generator<Test> {
   // Most units have only finite scores, and skip the tests for the others.
   const hasStrong = forecasts.some(({ outcomes }) => outcomes.some(({ weighed }) => weighed.some(isStrong)));
 
+  if (context.retries.size > 0) yield* retryTests(comparison);
   for (const test of losses) if (test.criterion === 'dependents') yield test;
+  for (const [index, { placeable: role, isOfService }] of affected.entries()) {
+    const failedOn = role.promotes?.failedOn;
+    if (!isOfService || !failedOn?.size) continue;
+    const avoids = ({ fits }: Outcome): number =>
+      -fits.filter(({ running, node }) => running > 0 && failedOn.has(node)).length;
+    yield { criterion: 'failed-promotion', resource: role.id, measure: ofOutcome(index, avoids) };
+  }
   if (hasStrong) {
     const isMoved = forecasts.some(({ outcomes }) =>
       outcomes.some(({ weighed }, index) => affected[index]?.isOfService && weighed.some(isMove)),
@@ -71,11 +79,55 @@ function* testsOf(comparison: Comparison): Generator<Test> {
   yield own('name', ({ fit }) => -fit.node.index);
 }
 
-/** Returns the best forecast, and for each other node the test in which it fell behind. */
-export function compare(comparison: Comparison): {
+export interface Ranking {
   readonly best: Forecast | null;
+  /** For each other node, the test in which it fell behind. */
   readonly lostBy: ReadonlyMap<PlacementNode, LostBy>;
-} {
+}
+
+/** Returns the forecast in which the unit stays on its node, if it can. */
+export const stayIn = ({ unit, forecasts }: Comparison): Forecast | undefined =>
+  forecasts.find(({ fit }) => fit.node === unit.currentNode);
+
+/** Chooses the best forecast. A separated resource of lower priority can hold the unit on its node, but never moves it. */
+export function compare(comparison: Comparison): Ranking {
+  const { affected, forecasts } = comparison;
+  const ranking = rank(comparison);
+  const { best } = ranking;
+  const stay = stayIn(comparison);
+  if (!best || !stay || best === stay) return ranking;
+  const outranked = outrankedIn(comparison);
+  if (outranked.size === 0) return ranking;
+  const without = <Each extends { placeable: Placeable }>(all: readonly Each[]) =>
+    all.filter(({ placeable }) => !outranked.has(placeable));
+  const own = rank({
+    ...comparison,
+    affected: without(affected),
+    forecasts: forecasts.map(({ fit, outcomes }) => ({ fit, outcomes: without(outcomes) })),
+  });
+  if (own.best?.fit !== stay.fit) return ranking;
+  const { placeable: served = comparison.placeable } =
+    arrivalsIn(best, stay).findLast(({ placeable }) => outranked.has(placeable)) ?? {};
+  return staying({ best, lostBy: own.lostBy }, stay, 'priority', served.id);
+}
+
+/** Returns the ranking in which `stay` wins instead of the best forecast. */
+export function staying({ best, lostBy }: Ranking, stay: Forecast, criterion: Criterion, resource: string): Ranking {
+  const others = new Map(lostBy);
+  others.delete(stay.fit.node);
+  if (best) others.set(best.fit.node, { criterion, resource, loss: null });
+  return { best: stay, lostBy: others };
+}
+
+/** Returns the separated placeables whose service has a lower priority than the resources that the move would interrupt. */
+function outrankedIn({ context: { ranks }, affected }: Comparison): ReadonlySet<Placeable> {
+  const priorityOf = ({ placeable }: Affected): number => ranks.get(placeable)?.servicePriority ?? 0;
+  const { other = [], dependent = [] } = Object.groupBy(affected, ({ influence }) => influence);
+  const highest = dependent.reduce((priority, each) => Math.max(priority, priorityOf(each)), -Infinity);
+  return new Set(other.filter((each) => priorityOf(each) < highest).map(({ placeable }) => placeable));
+}
+
+function rank(comparison: Comparison): Ranking {
   const lostBy = new Map<PlacementNode, LostBy>();
   let leading = comparison.forecasts;
   for (const { criterion, resource, measure, loss } of leading.length > 1 ? testsOf(comparison) : []) {
@@ -98,6 +150,18 @@ const ofOutcome =
     const outcome = outcomes[index];
     return outcome ? measure(outcome) : 0;
   };
+
+/** A unit that can stay does not leave for a forecast that relies on a retry. */
+function* retryTests(comparison: Comparison): Generator<Test> {
+  const stay = stayIn(comparison);
+  if (!stay) return;
+  for (const forecast of comparison.forecasts) {
+    const [resource] = arrivalsIn(forecast, stay).flatMap(
+      ({ placeable, fit }) => comparison.context.retries.get(placeable)?.get(fit.node.name) ?? [],
+    );
+    if (resource !== undefined) yield { criterion: 'retry', resource, measure: (each) => Number(each !== forecast) };
+  }
+}
 
 const isStrong = (preference: Preference): boolean => preference.score >= INFINITY || isMove(preference);
 

@@ -7,10 +7,11 @@
 
 import type { LostBy } from '../plan/comparison.ts';
 import { type Affected, affectedBy, alone } from './affected.ts';
-import { compare } from './criteria.ts';
+import { type Comparison, compare, type Ranking, stayIn, staying } from './criteria.ts';
 import { type Context, type Fit, fitOn } from './fit.ts';
 import { type Forecast, outcomeOf } from './forecast.ts';
 import { isJoining } from './links.ts';
+import { type OptionalMove, optionalMoveOf } from './optional-moves.ts';
 import type { Placeable, PlacementNode, Unit } from './placeable.ts';
 
 export interface Decision {
@@ -20,6 +21,8 @@ export interface Decision {
   readonly forecasts: readonly Forecast[];
   readonly chosen: Fit | null;
   readonly lostBy: ReadonlyMap<PlacementNode, LostBy>;
+  /** Set if the unit leaves a node on which it could stay for now. */
+  readonly optionalMove: OptionalMove | null;
 }
 
 /**
@@ -36,10 +39,13 @@ const EFFORT_MAX = 5_000_000;
 
 export class Decider {
   readonly #context: Context;
+  readonly #mayMove: (move: OptionalMove) => boolean;
   #effort = 0;
 
-  constructor(context: Context) {
+  /** A unit whose optional move fails `mayMove` stays on its node. */
+  constructor(context: Context, mayMove: (move: OptionalMove) => boolean) {
     this.#context = context;
+    this.#mayMove = mayMove;
   }
 
   /** Decides the unit, and records the result in the allocation. */
@@ -59,9 +65,26 @@ export class Decider {
     const widely = this.#forecasts(allowed, wide, scope);
     const affected = widely ? wide : [alone(placeable)];
     const forecasts = widely ?? this.#forecasts(allowed, affected, scope) ?? [];
-    const { best, lostBy } = compare({ context, placeable, unit, affected, forecasts });
+    const {
+      best,
+      lostBy,
+      optionalMove = null,
+    } = this.#choose({ context, placeable, unit, affected, forecasts }, scope);
     context.allocation.set(placeable, unit, best?.fit ?? null);
-    return { fits, forecasts, chosen: best?.fit ?? null, lostBy };
+    return { fits, forecasts, chosen: best?.fit ?? null, lostBy, optionalMove };
+  }
+
+  /** Only a real decision is postponed. A forecast is about the outcome. */
+  #choose(comparison: Comparison, scope: Scope): Ranking & { readonly optionalMove?: OptionalMove } {
+    const ranking = compare(comparison);
+    const { best, lostBy } = ranking;
+    if (scope !== 'all' || !best || best.fit.node === comparison.unit.currentNode) return ranking;
+    const stay = stayIn(comparison);
+    const optionalMove = stay && optionalMoveOf(comparison, best, stay, lostBy.get(stay.fit.node));
+    if (!optionalMove) return ranking;
+    return this.#mayMove(optionalMove)
+      ? { ...ranking, optionalMove }
+      : staying(ranking, stay, 'postponed', optionalMove.resource);
   }
 
   /** Returns `null` if the effort runs out, because complete forecasts cannot be compared with partial ones. */

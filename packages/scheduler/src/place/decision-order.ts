@@ -18,6 +18,8 @@ export interface Rank {
   readonly priority: number;
   /** The placeables that mandatory colocations tie to one node with this one. They share this object. */
   readonly service: ReadonlySet<Placeable>;
+  /** The highest priority that a part of the service has by itself. */
+  readonly servicePriority: number;
   /** The placeable's units, in the order in which they are decided. */
   readonly units: readonly Unit[];
 }
@@ -42,14 +44,33 @@ export function decisionOrderOf(placeables: readonly Placeable[], written: reado
     .map(({ each }) => each);
   const services = servicesOf(byUrgency, links);
   const serviceOf = (placeable: Placeable): ReadonlySet<Placeable> => services.get(placeable) ?? new Set([placeable]);
-  const sorted = afterPrimaries(byUrgency, serviceOf, links);
+  const first = afterPrimaries(byUrgency, serviceOf, links);
+  const claims = claimsOf(first, links);
+  const claimOf = (placeable: Placeable): number => claims.get(placeable) ?? ownPriority(placeable);
+  const sorted =
+    claims.size === 0
+      ? first
+      : afterPrimaries(
+          byUrgency.toSorted((left, right) => claimOf(right) - claimOf(left)),
+          serviceOf,
+          links,
+        );
+  const servicePriorities = new Map(
+    [...Map.groupBy(byUrgency, serviceOf)].map(([service, [highest]]) => [service, highest ? ownPriority(highest) : 0]),
+  );
   const priorities = inheritedPriorities(sorted, links);
   const priorityOf = (placeable: Placeable): number => priorities.get(placeable) ?? 0;
   const order = sorted.toSorted((left, right) => priorityOf(right) - priorityOf(left));
   const ranks = new Map(
     order.map((placeable, position) => [
       placeable,
-      { position, priority: priorityOf(placeable), service: serviceOf(placeable), units: unitsInOrder(placeable) },
+      {
+        position,
+        priority: priorityOf(placeable),
+        service: serviceOf(placeable),
+        servicePriority: servicePriorities.get(serviceOf(placeable)) ?? 0,
+        units: unitsInOrder(placeable),
+      },
     ]),
   );
   return { placeables: order, ranks, links: new Links(written.flatMap((link) => pointingBack(link, ranks))) };
@@ -95,6 +116,26 @@ function inheritedPriorities(sorted: readonly Placeable[], links: Links): Readon
     priorities.set(placeable, links.toDependents(placeable).reduce(inherit, ownPriority(placeable)));
   }
   return priorities;
+}
+
+/**
+ * A resource pulls its primaries ahead of itself, in the order of its constraints. To let their own priorities decide instead, it
+ * takes its turn with the lowest of them. Returns that priority for each resource that has primaries of a lower one.
+ */
+function claimsOf(sorted: readonly Placeable[], links: Links): ReadonlyMap<Placeable, number> {
+  const claims = new Map<Placeable, number>();
+  if (links.isEmpty) return claims;
+  const inherited = inheritedPriorities(sorted, links);
+  const lowest = new Map<Placeable, number>();
+  for (const placeable of sorted) {
+    const own = ownPriority(placeable);
+    const claim = links
+      .toPrimaries(placeable)
+      .reduce((low, { primary }) => Math.min(low, lowest.get(primary) ?? low), own);
+    lowest.set(placeable, claim);
+    if (claim < own && inherited.get(placeable) === own) claims.set(placeable, claim);
+  }
+  return claims;
 }
 
 /**

@@ -16,11 +16,13 @@ import {
   sumOf,
   type Unit,
 } from './placeable.ts';
+import type { Retries } from './retries.ts';
 
 export interface Context extends DecisionOrder {
   readonly nodes: readonly PlacementNode[];
   readonly strategy: PlacementStrategy;
   readonly allocation: Allocation;
+  readonly retries: Retries;
   /** The placeables that have no say in the decision of a unit. */
   readonly disregarded: ReadonlyMap<Unit, ReadonlySet<Placeable>>;
 }
@@ -42,6 +44,9 @@ export function fitOn(context: Context, placeable: Placeable, unit: Unit, node: 
   const attractions = attractionsOn(context, placeable, node, isFixed);
   const siblings = siblingsOn(context, placeable, unit, node);
   if (!isFixed && siblings >= placeable.perNode) obstacles.push({ kind: 'clone-limit', source: placeable.id });
+  const retried = unit.currentNode === node ? undefined : context.retries.get(placeable)?.get(node.name);
+  if (retried !== undefined && displacesOn(context, placeable, node))
+    obstacles.push({ kind: 'retry', source: retried });
   const ratings = placeable.promotes
     ? [promotionRating(context, placeable.promotes, unit, node, siblings, attractions)]
     : (unit.ratings[node.index] ?? []);
@@ -51,6 +56,15 @@ export function fitOn(context: Context, placeable: Placeable, unit: Unit, node: 
   if (shortage) obstacles.push({ kind: 'utilization', source: shortage.capacity });
   return { unit, node, running: shortage?.member ?? allowed, ratings, obstacles, attractions };
 }
+
+/** True if a resource that must be separate from the placeable runs on the node. */
+const displacesOn = ({ links }: Context, placeable: Placeable, node: PlacementNode): boolean =>
+  links
+    .toDependents(placeable)
+    .some(
+      (link) =>
+        isMandatory(link) && !isNeed(link) && link.dependent.units.some(({ currentNode }) => currentNode === node),
+    );
 
 /** Returns the bans by mandatory links. */
 export function brokenLinks(context: Context, placeable: Placeable, { members }: Unit, node: PlacementNode): Ban[] {
@@ -195,18 +209,20 @@ const banned = (ban: Ban): Rating => ({ bans: [ban], preferences: [] });
 
 /**
  * Finds the first of the leading `count` members for which the node has no room. A member that is new to the node also leaves room
- * for those of its priority that wait there.
+ * for those of its priority that wait there, and for all of them if it relies on a retry.
  */
 function firstShortage(
-  { allocation, ranks }: Context,
+  { allocation, ranks, retries }: Context,
   placeable: Placeable,
   { members }: Unit,
   node: PlacementNode,
   count: number,
 ): { readonly member: number; readonly capacity: string } | null {
   if (members.every(({ utilization }) => utilization.size === 0)) return null;
-  const { placed, waitingByPriority } = allocation.loadOn(node);
-  const peers = waitingByPriority.get(ranks.get(placeable)?.priority ?? 0);
+  const { placed, waiting, waitingByPriority } = allocation.loadOn(node);
+  const peers = retries.get(placeable)?.has(node.name)
+    ? waiting
+    : waitingByPriority.get(ranks.get(placeable)?.priority ?? 0);
   const own = new Map<string, number>();
   for (const [member, { isFixed, activeOn, utilization }] of members.slice(0, count).entries()) {
     if (isFixed) continue;

@@ -65,6 +65,19 @@ export function stayingIn({ fits }: Outcome, member?: number): number {
   return count;
 }
 
+/** Returns the units that `forecast` runs on another node than `other` does, or with more members. */
+export const arrivalsIn = (
+  forecast: Forecast,
+  other: Forecast,
+): readonly { readonly placeable: Placeable; readonly fit: Fit }[] =>
+  forecast.outcomes.flatMap(({ placeable, fits }, index) =>
+    fits.flatMap((fit, unit) => {
+      const before = other.outcomes[index]?.fits[unit];
+      const running = before?.node === fit.node ? before.running : 0;
+      return fit.running > running ? { placeable, fit } : [];
+    }),
+  );
+
 /** Returns what keeps the first member that does not run off the node. */
 export const bansIn = ({ ratings, running, obstacles }: Fit): readonly Ban[] => [
   ...(ratings[running]?.bans ?? []),

@@ -14,14 +14,26 @@ import { decisionOrderOf } from './decision-order.ts';
 import { brokenLinks, type Context, fitOn } from './fit.ts';
 import { linksBetween } from './links.ts';
 import { nodesOf } from './nodes.ts';
+import type { OptionalMove } from './optional-moves.ts';
 import type { Placeable, Unit } from './placeable.ts';
 import type { ExplainedTarget } from './placement.ts';
 import { promotedRole } from './promoted-role.ts';
 import { resourcePlaceables } from './resource-placeables.ts';
+import { retriesOf } from './retries.ts';
 import { targetsOf } from './targets.ts';
 
-/** Returns a target for each slot, by its ID. No managed slot gets a node that it is banned from. */
-export function place({ model, slots, observation }: ObservedCluster): ReadonlyMap<string, ExplainedTarget> {
+export interface Placed {
+  /** A target for each slot, by its ID. No managed slot gets a node that it is banned from. */
+  readonly targets: ReadonlyMap<string, ExplainedTarget>;
+  /** The optional moves that the targets include. */
+  readonly optionalMoves: readonly OptionalMove[];
+}
+
+/** Places all slots. Of the optional moves, it makes those that `mayMove` accepts. */
+export function place(
+  { model, slots, observation }: ObservedCluster,
+  mayMove: (move: OptionalMove) => boolean,
+): Placed {
   const nodes = nodesOf(model, observation);
   const locations = compileLocations(model, slots, observation.nodes);
   const exclusive = new Set(
@@ -36,15 +48,17 @@ export function place({ model, slots, observation }: ObservedCluster): ReadonlyM
     if (role) placeables.push(role);
   }
   const decisionOrder = decisionOrderOf(placeables, linksBetween(placeables, compileAffinities(model, slots)));
+  const retries = retriesOf(model, decisionOrder);
   const decideAll = (disregarded: Context['disregarded']): Round => {
     const context = {
       ...decisionOrder,
       nodes,
       strategy: model.options.placementStrategy,
       allocation: new Allocation(decisionOrder),
+      retries,
       disregarded,
     };
-    const decider = new Decider(context);
+    const decider = new Decider(context, mayMove);
     const choices = new Map<Unit, Choice>();
     for (const [placeable, { units }] of decisionOrder.ranks) {
       for (const unit of units) choices.set(unit, choiceOf(unit, decider.decide(placeable, unit)));
@@ -55,7 +69,8 @@ export function place({ model, slots, observation }: ObservedCluster): ReadonlyM
   const first = decideAll(new Map());
   const inVain = movesInVain(first);
   const { context, choices } = inVain.size === 0 ? first : decideAll(inVain);
-  return targetsOf(context, choices, slots, observation);
+  const optionalMoves = [...choices.values()].map(({ optionalMove }) => optionalMove).filter((move) => move !== null);
+  return { targets: targetsOf(context, choices, slots, observation), optionalMoves };
 }
 
 interface Round {
@@ -95,7 +110,7 @@ function withdrawUnfounded(context: Context, choices: Map<Unit, Choice>): void {
       if (!choice?.chosen || brokenLinks(context, placeable, unit, choice.chosen.node).length === 0) continue;
       allocation.set(placeable, unit, null);
       const fits = context.nodes.map((node) => fitOn(context, placeable, unit, node));
-      choices.set(unit, choiceOf(unit, { fits, forecasts: [], chosen: null, lostBy: new Map() }));
+      choices.set(unit, choiceOf(unit, { fits, forecasts: [], chosen: null, lostBy: new Map(), optionalMove: null }));
       for (const { dependent } of links.toDependents(placeable)) doubtful.add(dependent);
     }
   }

@@ -33,6 +33,8 @@ export interface Promotable {
   readonly clone: Placeable;
   /** The rating of each instance's promotion, by the index of the node. */
   readonly ratings: ReadonlyMap<Unit, readonly PromotionRating[]>;
+  /** The nodes on which the latest promotion has failed. They get the role only if the service has no other node. */
+  readonly failedOn: ReadonlySet<PlacementNode>;
 }
 
 /** Members that get one node together. Each runs only if those before it do. */
@@ -51,6 +53,8 @@ export interface Member {
   readonly activeOn: readonly PlacementNode[];
   /** True if the current transition has stopped the member. */
   readonly isJustStopped: boolean;
+  /** True if the member has failed or is just stopped, or if its stop or demotion is in flight. */
+  readonly isGoingDown: boolean;
   /** True if the cluster does not control the member. It stays where it is, whatever is decided. */
   readonly isFixed: boolean;
   readonly isBlocked: boolean;

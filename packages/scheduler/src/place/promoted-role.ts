@@ -20,13 +20,18 @@ export function promotedRole(facts: Facts, clone: ResourcePlaceable): Placeable 
   const ratings = new Map(
     clone.units.map((instance) => [instance, facts.nodes.map((node) => ratingOf(facts, instance, node, inDoubt))]),
   );
+  const failedOn = facts.nodes.filter(
+    (node) =>
+      clone.units.some(({ members }) => members.some(({ observed }) => observed.failedOn.promote.has(node.name))) &&
+      !clone.units.some((instance) => promotedOn(instance, false).includes(node)),
+  );
   return {
     id: clone.id,
     units: promotionsOf(clone, Math.min(settings.promoted, clone.units.length)),
     perNode: settings.promotedPerNode,
     parts: [{ id: clone.id, priority: clone.parts[0]?.priority ?? 0 }],
     critical: 1,
-    promotes: { clone, ratings },
+    promotes: { clone, ratings, failedOn: new Set(failedOn) },
   };
 }
 
@@ -52,12 +57,15 @@ const hasFixedMember = ({ members }: ResourceUnit): boolean => members.some(({ i
 
 /** Returns a unit for each promotion that the cluster cannot change, and for as many others as `maximum` leaves. */
 function promotionsOf({ id, units }: ResourcePlaceable, maximum: number): readonly Unit[] {
+  const isGoingDown = units.some(
+    (instance) => promotedOn(instance, true).length > 0 && instance.members.some((member) => member.isGoingDown),
+  );
   const promotion = (
     activeOn: readonly PlacementNode[],
     currentNode: PlacementNode | null,
     isFixed: boolean,
   ): Unit => ({
-    members: [{ id, activeOn, isJustStopped: false, isFixed, isBlocked: false, utilization: new Map() }],
+    members: [{ id, activeOn, isJustStopped: false, isGoingDown, isFixed, isBlocked: false, utilization: new Map() }],
     ratings: [],
     currentNode,
   });

@@ -29,6 +29,14 @@ export function resourcePlaceables(
   );
   const nodeNamed = new Map(facts.nodes.map((node) => [node.name, node]));
   const stoppedOn = Map.groupBy(facts.model.justStopped ?? [], ({ resource }) => resource);
+  const stopping = new Set(
+    facts.model.inFlight.flatMap(({ kind, resource, node }) =>
+      kind === 'stop' || kind === 'demote' ? `${resource} ${node}` : [],
+    ),
+  );
+  const isGoingDown = ({ copies, records }: ObservedSlot, node: string): boolean =>
+    copies.find((copy) => copy.node === node)?.recovery !== null ||
+    (stopping.size > 0 && stopping.has(`${records.get(node)?.recordedAs} ${node}`));
   const countsCapacity = facts.model.options.placementStrategy !== 'default';
   return facts.model.resources.map(({ id }) => {
     const instances = instancesIn(slotsOf.get(id) ?? []).map((own) =>
@@ -43,6 +51,7 @@ export function resourcePlaceables(
         observed,
         activeOn: activeOn.map((name) => nodeNamed.get(name)).filter((node) => node !== undefined),
         isJustStopped: activeOn.length > 0 && nodeNamesOf(observed).length === 0,
+        isGoingDown: activeOn.some((node) => isGoingDown(observed, node)),
         isFixed: isFixed(observed),
         isBlocked: observed.isBlocked,
         utilization: countsCapacity ? slot.utilization : NO_UTILIZATION,

@@ -40,6 +40,7 @@ export interface Ban {
    * | `instance` | The node has no complete instance to promote. | the clone |
    * | `group` | The previous member of the group does not run there. | that slot |
    * | `clone-limit` | The node has as many instances, or promoted instances, as it may. | the clone |
+   * | `retry` | A separated resource runs there, and does not give way to a retry. | the retried primitive |
    * | `utilization` | The node lacks capacity. | the name of the capacity |
    */
   readonly kind:
@@ -62,6 +63,7 @@ export interface Ban {
     | 'instance'
     | 'group'
     | 'clone-limit'
+    | 'retry'
     | 'utilization';
   readonly source: string;
   /** Present if the source is not a setting that an operator would recognize. */
@@ -85,9 +87,14 @@ export interface Preference {
 /** True if the preference comes from `nyxctl move`. */
 export const isMove = ({ reason }: Preference): boolean => reason?.code === 'move';
 
-/** The steps of the comparison, in their order. `place/criteria.ts` defines them. */
+/**
+ * The steps of the comparison, in their order. `place/criteria.ts` defines them. The last two keep a resource on its node although
+ * another one has won: `priority` if that would only serve a separated resource of lower priority, `postponed` until it is ready.
+ */
 export type Criterion =
+  | 'retry'
   | 'dependents'
+  | 'failed-promotion'
   | 'move'
   | 'must-stay'
   | 'spread'
@@ -97,7 +104,9 @@ export type Criterion =
   | 'stay'
   | 'no-influence'
   | 'load'
-  | 'name';
+  | 'name'
+  | 'priority'
+  | 'postponed';
 
 /** The first step of the comparison in which a node was worse than the chosen one. */
 export interface LostBy {

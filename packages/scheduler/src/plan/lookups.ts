@@ -15,3 +15,18 @@ export const assignmentsOf = (plan: Schedule, primitive: string): readonly Resou
 
 /** Returns the entries that name exactly this primitive or instance. */
 export const entriesNaming = indexBy(({ resource }: { readonly resource: string | null }) => resource);
+
+/** A move that Nyx does not make by itself, because `beneficiary` has a lower priority than `resource`. Both are top-level resources. */
+export interface MoveForRoom {
+  readonly resource: string;
+  readonly node: string;
+  readonly beneficiary: string;
+}
+
+/** Returns the moves of that kind which `nyxctl move` can make. It cannot move an instance of a clone. */
+export const movesForRoom = ({ assignment }: Schedule): readonly MoveForRoom[] =>
+  assignment.resources.flatMap(({ resource, top, candidates, promotion }) =>
+    (promotion ? [promotion] : stripInstance(resource) === resource ? candidates : []).flatMap(({ node, lostBy }) =>
+      lostBy?.criterion === 'priority' ? { resource: top, node, beneficiary: lostBy.resource } : [],
+    ),
+  );

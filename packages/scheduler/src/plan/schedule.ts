@@ -143,11 +143,28 @@ export interface NodeVerdict {
   readonly reason: PlanReason | null;
 }
 
+/** An optional move that waits until its destination is ready. */
+export interface PostponedMove {
+  /** The top-level resource that will move, and its destination. */
+  readonly resource: string;
+  readonly node: string;
+  /** The top-level resources that get a new node with the move, including `resource`. */
+  readonly affected: readonly string[];
+  readonly awaited: {
+    /** `score` is the first monitor of an instance without a promotion score. `blocked` is a step that could not follow the move. */
+    readonly event: 'probe' | 'start' | 'promote' | 'score' | 'fence' | 'blocked';
+    /** The primitive or instance. `null` for `fence`. */
+    readonly resource: string | null;
+    readonly node: string;
+  };
+}
+
 /** The complete result of a scheduler run (the plan). */
 export interface Schedule {
   readonly assignment: Assignment;
   readonly graph: TransitionGraph;
   readonly summary: readonly SummaryEntry[];
+  readonly postponed: readonly PostponedMove[];
   readonly nodes: readonly NodeVerdict[];
   /**
    * When the scheduler must run again even if nothing happens, for example because a failure expires.

@@ -13,7 +13,7 @@ import type { ActionKind } from '../plan/schedule.ts';
 import type { Situation } from './situation.ts';
 import { onNode, planned, type SlotStep } from './step.ts';
 
-export interface SlotState extends Omit<ObservedSlot, 'copies' | 'bans' | 'promotionScores'> {
+export interface SlotState extends Omit<ObservedSlot, 'copies' | 'bans' | 'failedOn' | 'promotionScores'> {
   readonly slot: Slot;
   readonly target: Target;
   readonly copies: readonly ReachedCopy[];

@@ -1,7 +1,8 @@
 /** Compares the placement of small clusters with an exhaustive search. */
 import { describe, expect, it } from 'vitest';
+import { schedule } from '../../src/index.ts';
 import { breaches, objections } from './exhaustive-search.ts';
-import { placed, type Sketch } from './sketch.ts';
+import { modelOf, placed, type Sketch } from './sketch.ts';
 import { layoutOf, sketchOf, smallCluster } from './small-clusters.ts';
 
 const CLUSTERS = Number(process.env.NYX_TEST_CLUSTERS ?? 500);
@@ -17,10 +18,12 @@ function judge(seed: number, misread = (sketch: Sketch): Sketch => sketch): read
   let cluster = smallCluster(seed);
   const found: string[] = [];
   for (let plan = 0; plan < PLANS_MAX; plan += 1) {
-    const now = layoutOf(cluster, placed(misread(sketchOf(cluster))));
+    const sketch = misread(sketchOf(cluster));
+    const now = layoutOf(cluster, placed(sketch));
     const isSettled = JSON.stringify([...now]) === JSON.stringify([...cluster.now]);
-    // Capacity that one plan frees can be used only by the next.
-    found.push(...(isSettled || !cluster.countsCapacity ? objections : breaches)(cluster, now));
+    // Only the next plan can use the capacity that this one frees, or make a move that waits for its starts.
+    const isFinal = !cluster.countsCapacity && schedule(modelOf(sketch)).postponed.length === 0;
+    found.push(...(isSettled || isFinal ? objections : breaches)(cluster, now));
     if (isSettled) return found.map((objection) => `seed ${seed}: ${objection}`);
     cluster = { ...cluster, now };
   }

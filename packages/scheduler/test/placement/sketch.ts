@@ -18,7 +18,8 @@ import {
 import { stripInstance } from '../../src/model/names.ts';
 import { primitivesIn } from '../../src/model/resource-tree.ts';
 import { observe } from '../../src/observe/observe.ts';
-import { place } from '../../src/place/place.ts';
+import type { Placed } from '../../src/place/place.ts';
+import { planWithReadyMoves } from '../../src/postpone.ts';
 import { member } from '../models.ts';
 
 export const MUST = INFINITY;
@@ -162,12 +163,12 @@ export function modelOf(sketch: Sketch): ClusterModel {
   };
 }
 
-export const targetsFor = (sketch: Sketch): ReturnType<typeof place> => place(observe(modelOf(sketch)));
+export const targetsFor = (sketch: Sketch): Placed['targets'] => planWithReadyMoves(observe(modelOf(sketch))).targets;
 
 /** Returns the placement in the notation of `now`. Only the instances of a unique clone keep their numbers. */
 export function placed(sketch: Sketch): string {
   const cluster = observe(modelOf(sketch));
-  const placement = place(cluster);
+  const placement = planWithReadyMoves(cluster).targets;
   const wordsOn = (name: string): readonly string[] =>
     cluster.slots.flatMap(({ id, instance }) => {
       const target = placement.get(id);

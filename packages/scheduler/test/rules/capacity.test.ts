@@ -17,7 +17,10 @@ it.each([
     resources: `<primitive id="base" ${DUMMY}/><primitive id="web" ${DUMMY}>${capacity('web', 3)}</primitive>`,
     constraints: `<rsc_location id="l" rsc="base" node="n1" score="1"/>
       <rsc_colocation id="c" rsc="web" with-rsc="base" score="INFINITY" ${attributes}/>`,
-    history: { n1: did('base', [PROBED, STARTED]), n2: did('base', [PROBED]) },
+    history: {
+      n1: did('base', [PROBED, STARTED]) + did('web', [PROBED]),
+      n2: did('base', [PROBED]) + did('web', [PROBED]),
+    },
   });
   const withRoom = cib.replace('uname="n2"/>', `uname="n2">${capacity('n2', 5)}</node>`);
   expect(changesOf(withRoom)).toEqual(changes);

@@ -47,7 +47,7 @@ it('a primary moves for an anti-colocated dependent that has no other node, unle
     plan({
       resources: primitive('first', { 'resource-stickiness': stickiness }) + primitive('second'),
       constraints: together('second', 'first', '-INFINITY') + likes('second', 'n1', dislike),
-      history: { n1: on('second'), n2: on('first') },
+      history: { n1: on('second') + did('first', [PROBED]), n2: on('first') + did('second', [PROBED]) },
     });
   const exchange = ['Move first n2 n1', 'Move second n1 n2'];
   expect([changes('0'), changes('100'), changes('100', '-100')]).toEqual([exchange, exchange, exchange]);

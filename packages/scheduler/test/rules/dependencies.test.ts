@@ -421,7 +421,7 @@ describe('before a clone has been probed on a node', () => {
   it('its dependent does not stop for a move to that node', () => {
     const active = [runningOn('n1', 'disk'), runningOn('n1', 'web')];
     const { edges } = schedule(
-      unprobedOn('n2', { ...stack, active, locations: [locate('web', 'n2', INFINITY)] }),
+      unprobedOn('n2', { ...stack, active, locations: [locate('web', 'n1', -INFINITY)] }),
     ).graph;
     expect(edges.map(({ first, then }) => `${first} < ${then}`)).toContain('disk:1_monitor_0@n2 < web_stop_0@n1');
   });

@@ -56,7 +56,7 @@ it('migrates live under an order that names a stop, and counts the migration as 
       smallCib({
         nodes: ['n1', 'n2'],
         resources: dummy('vm', migratable) + dummy('disk'),
-        constraints: `<rsc_location id="l" rsc="vm" node="n2" score="1000"/>
+        constraints: `<rsc_location id="l" rsc="vm" node="n1" score="-INFINITY"/>
           <rsc_order id="o" first="disk" first-action="stop" then="vm" ${order}/>`,
         history: { n1: did('vm', [STARTED]) },
       }),

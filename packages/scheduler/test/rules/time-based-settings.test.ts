@@ -12,13 +12,13 @@ const SATURDAY_NIGHT = {
   spec: { weekdays: { from: 6, to: 6 }, hours: { from: 22 } },
 } as const;
 
-const runsOn = (resource: string, node: string) => ({
+const did = (operation: string, resource: string, node: string) => ({
   resource,
   node,
   operations: [
     {
-      id: 'start',
-      operation: 'start',
+      id: operation,
+      operation,
       intervalMs: 0,
       callId: 1,
       status: 'done',
@@ -38,7 +38,7 @@ const away = (nowMs: number, more: Partial<ClusterModel>): ClusterModel =>
       colocations: [],
       orders: [],
     },
-    history: [runsOn('web', 'nyx-secondary')],
+    history: [did('stop', 'web', 'nyx-primary'), did('start', 'web', 'nyx-secondary')],
     ...more,
   });
 

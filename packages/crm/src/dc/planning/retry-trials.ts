@@ -153,6 +153,7 @@ export function planWithWaivers(
   const waived = new Set(instances.map(keyOf));
   return schedule({
     ...model,
+    attempts: model.attempts?.filter((each) => !waived.has(keyOf(each))) ?? [],
     failCounts: model.failCounts.map((each) => (waived.has(keyOf(each)) ? { ...each, isWaived: true } : each)),
     history: model.history.map((each) =>
       waived.has(keyOf(each)) && each.operations.some(isHardError) ? { ...each, operations: [] } : each,

@@ -12,6 +12,7 @@ import {
   type InstanceKey,
   type OperationInFlight,
   PENDING_EXIT_CODE,
+  proofFor,
   readDigests,
 } from '../state/instance.ts';
 import { isSuspected, launchFailures, makesRun } from '../state/instance-queries.ts';
@@ -33,7 +34,7 @@ export function instanceModels(
   state: ClusterState,
   configuration: ClusterConfiguration,
   now: Moment,
-): Pick<ClusterModel, 'history' | 'suspected' | 'unlaunchable' | 'unfinished' | 'failCounts'> {
+): Pick<ClusterModel, 'history' | 'suspected' | 'unlaunchable' | 'unfinished' | 'failCounts' | 'attempts'> {
   const online = new Set(onlineNames(state));
   const agingStart = agingStartIn({ state, configuration });
   return {
@@ -46,7 +47,16 @@ export function instanceModels(
       .filter(({ node }) => !online.has(node))
       .flatMap(({ resource, node, pending }) => pending.map(({ operation }) => ({ resource, node, operation }))),
     failCounts: state.instances.flatMap((instance) => failCountModels(instance, now, agingStart)),
+    attempts: state.instances.filter(({ failures }) => failures.length > 0).flatMap(attemptModels),
   };
+}
+
+/** A probe can find the instance in the wanted role, which proves as much as the operation. */
+function attemptModels({ resource, node, state, failures }: Instance): NonNullable<ClusterModel['attempts']> {
+  if (state === 'promoted') return [];
+  const operations = new Set(failures.filter(({ isUnproven }) => isUnproven).map(proofFor));
+  if (state === 'started') operations.delete('start');
+  return [...operations].map((operation) => ({ resource, node, operation }));
 }
 
 function historyModel(

@@ -50,6 +50,7 @@ import {
   type NodeRecord,
 } from '../state/cluster-state.ts';
 import { fencingOperations } from '../state/fencing-operation.ts';
+import { isUnfit } from '../state/fitness.ts';
 import { findInstance, type OperationInFlight } from '../state/instance.ts';
 import { type KnownNode, knownNodes, mayRunOn, operationsOnOnlineNodes } from '../state/instance-queries.ts';
 import { effectiveOverrides, hasClusterMaintenance } from '../state/overrides.ts';
@@ -187,6 +188,7 @@ function nodeModel({ state, configuration }: ConfiguredState, { name, id, isConf
     standby: !isConfigured || isInStandby(state, name),
     ...(node?.condition === 'left' && { runsNothingElse: true }),
     shutdownRequested: isLeaving(node),
+    ...(node && isUnfit(node) && { isUnfit: true }),
     ...(request ? { fenceRequested: { code: 'stated', text: renderPhrase(request.reason) } } : {}),
     maintenance: effectiveOverrides(state, configuration).some(
       (hold) => hold.kind === 'maintenance' && hold.node === name,

@@ -103,6 +103,8 @@ const InstanceFailure = ReadonlyFields({
   predatesProbe: Flag,
   /** A retry or a fallback has lifted the ban that the count causes. The next failure of the instance restores it. */
   isWaived: Type.Optional(Flag),
+  /** A retry has lifted the ban, and no instance has been started since, or promoted if a promotion has failed. */
+  isUnproven: Type.Optional(Type.Literal(true)),
   /** The stop or demotion was part of a fallback, so it blocks the resource whatever its `on-fail` says. */
   isFromFallback: Type.Optional(Type.Literal(true)),
 });
@@ -311,9 +313,27 @@ export function endOnFailPolicies(instance: Instance): void {
   instance.failures = instance.failures.map((failure) => ({ ...failure, predatesProbe: false }));
 }
 
-/** Allows the instance on its node until it fails again. Its fail counts stay. */
-export function waiveFailures(instance: Instance): void {
-  instance.failures = instance.failures.map((failure) => ({ ...failure, isWaived: true }));
+/** Allows the instance on its node until it fails again. Its fail counts stay. Only a fallback may move other resources there. */
+export function waiveFailures(instance: Instance, by: 'retry' | 'fallback'): void {
+  instance.failures = instance.failures.map(({ isUnproven: _, ...failure }) => ({
+    ...failure,
+    isWaived: true,
+    ...(by === 'retry' && { isUnproven: true }),
+  }));
+}
+
+/** Returns the operation whose success shows that a retry has overcome the failure. */
+export const proofFor = ({ latest }: Instance['failures'][number]): 'start' | 'promote' =>
+  latest.operation === 'promote' ? 'promote' : 'start';
+
+/** Records that `operation` has succeeded for the instance's resource, on any node. */
+export function noteProof(instance: Instance, operation: string): void {
+  const isProven = (failure: Instance['failures'][number]) => failure.isUnproven && proofFor(failure) === operation;
+  if (!instance.failures.some(isProven)) return;
+  instance.failures = instance.failures.map((failure) => {
+    const { isUnproven: _, ...proven } = failure;
+    return isProven(failure) ? proven : failure;
+  });
 }
 
 /** Clears the failures and fail counts. The state stays: a failed start may have left the resource partly active. */

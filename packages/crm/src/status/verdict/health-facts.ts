@@ -16,6 +16,7 @@ import {
 import type { Countdown, FailureStatus, Override, StatusView, StepAction } from '@nyx/contract';
 import type { DetailedWarning, ProblemDraft } from '@nyx/contract/problems';
 import { inEnglish } from '@nyx/foundation';
+import { type MoveForRoom, movesForRoom } from '@nyx/scheduler';
 import { routineProbing } from '../../health/routine-work.ts';
 import { assessResources, type ResourceAssessment } from '../../health/services.ts';
 import { unmanagedRefusal } from '../../replicated/apply/commands/overrides.ts';
@@ -105,6 +106,8 @@ export interface HealthFacts {
   readonly untriedFor: (resource: string) => readonly InstanceKey[];
   /** Takes a primitive or an instance. */
   readonly allowsRetry: (resource: string) => boolean;
+  /** The moves that Nyx does not make for a separated resource of lower priority. */
+  readonly movesForRoom: () => readonly MoveForRoom[];
   readonly staleReplicas: readonly StaleReplica[];
   /** Returns a stale replica that this cleanup could promote. */
   readonly releasedBy: (cleanup: Pick<StepAction, 'resource' | 'node'>) => StaleReplica | undefined;
@@ -235,6 +238,7 @@ export function collectHealthFacts(input: StatusInput, status: HealthFacts['stat
     countdownFor: (node) => countdownFor(input, node),
     attemptFor: (id) => attemptFor(input, layout?.members.get(id)?.at(-1)?.primitive.id ?? id),
     ...retryFactsOf(input, view),
+    movesForRoom: () => (input.plan ? movesForRoom(input.plan) : []),
     recoveryAdviceFor: recoveryAdviceIn(input),
     replicaStartOf: (resources) => replicaStartAdvice(input, resources),
     absenceOf: (node) => seqAt(state, `node ${node}`),

@@ -102,7 +102,10 @@ export function withOutages(facts: HealthFacts, problems: readonly ProblemDraft[
         severity: condition === 'unknown' ? 'unknown' : isMinor ? 'warning' : 'critical',
         summary: stateSentence(condition, idsOf(all)),
         causes: [cause ? causeText(cause, all.length) : unknownReason(facts, id)],
-        nextStep: withCausingChange(outageStep(facts, id, cause), facts.assessments.get(id)),
+        nextStep: withCausingChange(
+          withMoveForRoom(facts, id, outageStep(facts, id, cause)),
+          facts.assessments.get(id),
+        ),
         ...facts.attemptFor(id),
         services: facts.servicesWith(idsOf(all)),
         nodes: cause && 'node' in cause ? [cause.node] : [],
@@ -126,6 +129,22 @@ const causeText = (cause: OutageCause, count: number): string =>
 
 const unknownReason = ({ status }: HealthFacts, top: string): string | undefined =>
   status.resources.find(({ id, group, state }) => (group ?? id) === top && state !== 'started')?.why;
+
+/** Adds the move that would let the resource run, if only the higher priority of a separated service prevents that. */
+function withMoveForRoom({ movesForRoom, servicesWith }: HealthFacts, top: string, step: StepDraft | null) {
+  const services = servicesWith([top]);
+  const move = movesForRoom().find(({ beneficiary }) =>
+    servicesWith([beneficiary]).some((id) => services.includes(id)),
+  );
+  if (!move) return step;
+  const { resource, node, beneficiary } = move;
+  const interrupted = listed(servicesWith([resource]));
+  const room = t`${beneficiary} must not run beside ${interrupted}, which has a higher priority and does not move for it. To make room, which interrupts ${interrupted}, run: [[nyxctl move ${resource} ${node}]]`;
+  // A repair interrupts nothing, so it comes first.
+  return step && step.action?.type !== 'explain'
+    ? { ...step, text: joinSentences([step.text, room]) }
+    : nextStepOf(room);
+}
 
 /** Names the change after which a service does not start, or does not answer, and adds its rollback if it is the latest. */
 function withCausingChange(step: StepDraft | null, assessment: ResourceAssessment | undefined): StepDraft | null {

@@ -17,6 +17,7 @@ import {
   whyPromotedNowhere,
 } from './places.ts';
 import type { PlanIndex } from './plan-index.ts';
+import { whyNoRoom, whyPostponed } from './postponed.ts';
 import { enoughInstances, plannedNodes } from './root-causes.ts';
 import { explainInaction } from './unmanaged.ts';
 
@@ -54,11 +55,14 @@ export function diagnose(lookup: PlanIndex, resource: string): Diagnosis {
     return problemDiagnosis(outcome, whyChanged(lookup, resource));
   }
   if (operationInProgress(lookup, members, resource) !== null) return healthyDiagnosis(outcome);
+  const top = members[0]?.top ?? resource;
+  const waits = whyPostponed(lookup, top);
   const absent = absentOf(lookup, resource, members);
-  if (absent !== null) return problemDiagnosis(outcome, whyNowhere(lookup, absent));
-  if (isPromotedNowhere(lookup, resource, members)) {
-    return problemDiagnosis(outcome, whyPromotedNowhere(lookup, resource));
+  if (absent !== null || isPromotedNowhere(lookup, resource, members)) {
+    const obstacles = absent === null ? whyPromotedNowhere(lookup, resource) : whyNowhere(lookup, absent);
+    return problemDiagnosis(outcome, [...waits, ...whyNoRoom(lookup, top), ...obstacles]);
   }
+  if (waits.length > 0) return problemDiagnosis(outcome, waits);
   return placed(lookup, resource, members, outcome);
 }
 

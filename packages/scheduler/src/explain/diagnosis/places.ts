@@ -114,6 +114,7 @@ function banCauses(lookup: PlanIndex, question: Question, ban: Ban): readonly Ca
       );
     case 'quorum-freeze':
     case 'negative-priority':
+    case 'retry':
       return [recordedBan(member, node, ban)];
     case 'colocation':
       return lookup.colocations(source, member.resource).flatMap((each) => byColocation(lookup, node, each));

@@ -7,8 +7,10 @@ import { type Candidate, isMove, type LostBy, type Preference } from '../../plan
 import type { ResourceAssignment } from '../../plan/schedule.ts';
 import { preferenceWords } from '../words.ts';
 import { type Cause, mergeCauses, plainCause, remedy } from './cause.ts';
+import { failureCause, failureOn } from './failures.ts';
 import { moveRemedy, preferringLocation } from './locations.ts';
 import type { PlanIndex } from './plan-index.ts';
+import { whyPostponed } from './postponed.ts';
 import { plannedNodes, unhealthyNodeCause } from './root-causes.ts';
 
 /** Two nodes in the comparison for one resource, or for its promotion if `role` is set. */
@@ -23,6 +25,14 @@ export interface NodePair {
 export function lostByWords({ criterion, resource, loss }: LostBy): string {
   if (loss) return loss.role ? t`${resource} would not be promoted` : t`${resource} would not run`;
   switch (criterion) {
+    case 'retry':
+      return t`the retry of ${resource} has not succeeded yet`;
+    case 'failed-promotion':
+      return t`a promotion of ${resource} has failed there`;
+    case 'priority':
+      return t`the move would only serve ${resource}, which has a lower priority`;
+    case 'postponed':
+      return t`the move waits until the node is ready`;
     case 'move':
       return t`a move of ${resource} to another node was requested`;
     case 'must-stay':
@@ -60,6 +70,17 @@ function rankingCauses(lookup: PlanIndex, pair: NodePair, { criterion, resource 
   const said = (sentence: string): readonly Cause[] => [plainCause(sentence, { remedy: move })];
   const mandatory = winner.preferences.filter(({ kind, score }) => kind !== 'stickiness' && score >= INFINITY);
   switch (criterion) {
+    case 'retry':
+      return [plainCause(t`the retry of ${resource} has not succeeded yet, and moves no resource that runs`)];
+    case 'failed-promotion':
+      return lookup
+        .members(resource)
+        .flatMap((each) => failureOn(lookup, each.resource, loser.node) ?? [])
+        .map(failureCause);
+    case 'priority':
+      return said(t`the move would only serve ${resource}, which has a lower priority`);
+    case 'postponed':
+      return whyPostponed(lookup, member.top);
     case 'move':
       return explainAll(lookup, mandatory.filter(isMove));
     case 'must-prefer':

@@ -41,7 +41,7 @@ export function applyFallback({ state, writer }: ApplyContext, { begun, ended }:
   if (home?.fallback !== 'possible') return;
   const { resource, node } = home;
   home.fallback = 'running';
-  waiveFailures(home);
+  waiveFailures(home, 'fallback');
   unsettle(state);
   writeTrigger(state, writer, {
     code: 'fallback-began',

@@ -26,7 +26,9 @@ import {
   findInstance,
   type Instance,
   instanceRecord,
+  instancesOf,
   isSameOperation,
+  noteProof,
   type OperationInFlight,
   PENDING_EXIT_CODE,
   readDigests,
@@ -230,6 +232,8 @@ export function recordEnd(context: RecordingContext, instance: Instance, ended: 
     endOnFailPolicies(instance);
     forgoFallbacks(context.state, instance.resource);
   }
+  if (event === 'SUCCEEDED')
+    for (const each of instancesOf(context.state, [instance.resource])) noteProof(each, ended.operation);
   addToHistory(context, instance, ended, isExcused && blame === 'counted' ? 'listed' : blame);
   if (event !== null) updateOwnership(instance, judgeResult(ended) !== 'failed');
 }

@@ -37,7 +37,7 @@ export function applyRetry(context: ApplyContext, { changed, ended, waived }: Re
   for (const { resource, node } of waived) {
     const instance = findInstance(state, resource, node);
     if (!instance || !configuration || !isWaivable({ state, configuration }, instance)) continue;
-    waiveFailures(instance);
+    waiveFailures(instance, 'retry');
     // If the software is still missing, the probe says so. A start would fail, and so might the stop after it.
     if (instance.history.some(isHardError)) sendEvent(instance, 'REPROBE');
   }

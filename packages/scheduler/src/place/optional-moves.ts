@@ -1,0 +1,93 @@
+/** Recognizes a move that can wait, because everything that runs could stay where it is. `postpone.ts` decides whether it does. */
+
+import type { LostBy } from '../plan/comparison.ts';
+import type { Affected } from './affected.ts';
+import type { Comparison } from './criteria.ts';
+import { arrivalsIn, type Forecast, runningIn } from './forecast.ts';
+import { isNeed } from './links.ts';
+import type { Link, Placeable } from './placeable.ts';
+import { closure } from './walks.ts';
+
+/** All IDs are those of top-level resources. */
+export interface OptionalMove {
+  /** Identifies the move in all placements of one cluster. */
+  readonly key: string;
+  /** The resource that was decided, and its destination. */
+  readonly resource: string;
+  readonly node: string;
+  /** The resources that the move brings to a new node, including those that it makes room for. */
+  readonly arrivals: readonly Site[];
+  /** The arrivals, and the resources that they need or prefer on their new nodes. */
+  readonly prerequisites: readonly Site[];
+  /** The resources that the move makes room for, and all that they need. */
+  readonly beneficiaries: readonly string[];
+  /** True if a part of the service has failed or is being stopped, so that staying would not spare its clients. */
+  readonly isInterrupted: boolean;
+}
+
+export interface Site {
+  readonly resource: string;
+  readonly node: string;
+}
+
+/** `stay` is the forecast for the unit's current node, which has lost against `best`. Returns `null` if the move must not wait. */
+export function optionalMoveOf(
+  { context: { links }, placeable, unit, affected }: Comparison,
+  best: Forecast,
+  stay: Forecast,
+  lostBy: LostBy | undefined,
+): OptionalMove | null {
+  if (lostBy?.criterion === 'move' || lostBy?.criterion === 'failed-promotion') return null;
+  if (isReached(best) && !isReached(stay)) return null;
+  if (affected.some((each, index) => isInterruptedWith(each) && mustLeave(best, stay, index))) return null;
+  const withPrimaries = (start: Placeable, counts: (link: Link) => boolean): readonly string[] =>
+    [
+      ...closure([start], (each) =>
+        links
+          .toPrimaries(each)
+          .filter(counts)
+          .map(({ primary }) => primary),
+      ),
+    ].map(({ id }) => id);
+  const arrivals = arrivalsIn(best, stay);
+  const ofService = new Set(affected.filter(isInterruptedWith).map((each) => each.placeable));
+  return {
+    key: [unit.members[0]?.id, placeable.promotes !== null, stay.fit.node.name, best.fit.node.name].join(' '),
+    resource: placeable.id,
+    node: best.fit.node.name,
+    arrivals: arrivals.map((each) => ({ resource: each.placeable.id, node: each.fit.node.name })),
+    prerequisites: arrivals.flatMap((each) =>
+      // The parts of a service are arrivals themselves, so following their links to each other would only repeat them.
+      withPrimaries(each.placeable, ({ score, primary }) => score > 0 && !ofService.has(primary)).map((resource) => ({
+        resource,
+        node: each.fit.node.name,
+      })),
+    ),
+    beneficiaries: arrivals.flatMap((each) =>
+      ofService.has(each.placeable) ? [] : withPrimaries(each.placeable, isNeed),
+    ),
+    isInterrupted: arrivals.some(
+      ({ placeable: own, fit }) =>
+        ofService.has(own) && fit.unit.members.slice(0, fit.running).some(({ isGoingDown }) => isGoingDown),
+    ),
+  };
+}
+
+const isInterruptedWith = ({ isOfService, influence }: Affected): boolean => isOfService || influence === 'dependent';
+
+/** True if clients can reach the node of the forecast, while they cannot reach all nodes. */
+const isReached = ({ outcomes }: Forecast): boolean =>
+  outcomes.some(({ weighed }) =>
+    weighed.some(({ node, reason }) => reason?.code === 'clients-reach' && node === outcomes[0]?.fits[0]?.node.name),
+  );
+
+/** True if a member of the affected placeable at `index` is active, and only the move keeps it running. */
+function mustLeave(best: Forecast, stay: Forecast, index: number): boolean {
+  const [moved, kept] = [best.outcomes[index], stay.outcomes[index]];
+  if (!moved || !kept) return false;
+  return moved.placeable.parts.some(
+    (_, member) =>
+      runningIn(moved, member) > runningIn(kept, member) &&
+      kept.fits.some(({ unit, running }) => running <= member && unit.members[member]?.activeOn.length),
+  );
+}

@@ -1,0 +1,128 @@
+/**
+ * Postpones each optional move until its destination is ready, as "When a move waits" in `docs/reference/scheduling.md` states.
+ *
+ * The plan without any optional move shows what can start without one. A move waits only for actions of that plan, so each wait ends.
+ */
+
+import type { ObservedCluster } from './observe/observe.ts';
+import type { OptionalMove, Site } from './place/optional-moves.ts';
+import { type Placed, place } from './place/place.ts';
+import type { GraphAction, PostponedMove, Schedule } from './plan/schedule.ts';
+import { sequence } from './sequence/sequence.ts';
+
+type Plan = Placed & Pick<Schedule, 'graph' | 'summary'>;
+type Awaited = PostponedMove['awaited'];
+
+/** Places and sequences the cluster. That takes one pass, or up to three if the placement has an optional move. */
+export function planWithReadyMoves(cluster: ObservedCluster): Plan & Pick<Schedule, 'postponed'> {
+  const planWith = (mayMove: (move: OptionalMove) => boolean): Plan => {
+    const placed = place(cluster, mayMove);
+    return { ...placed, ...sequence({ ...cluster, placement: placed.targets }) };
+  };
+  const eager = planWith(() => true);
+  if (eager.optionalMoves.length === 0) return { ...eager, postponed: [] };
+  const patient = planWith(() => false);
+  const awaitedBy = waitsOf(cluster, eager, patient);
+  const ready = new Set<string>();
+  const postponed: PostponedMove[] = [];
+  for (const move of eager.optionalMoves) {
+    const { key, resource, node, arrivals } = move;
+    const awaited = awaitedBy(move);
+    if (awaited) postponed.push({ resource, node, affected: arrivals.map((each) => each.resource), awaited });
+    else ready.add(key);
+  }
+  if (postponed.length === 0) return { ...eager, postponed };
+  return { ...(ready.size === 0 ? patient : planWith(({ key }) => ready.has(key))), postponed };
+}
+
+const keyOf = ({ resource, node }: Site): string => `${resource} ${node}`;
+
+/** Returns a function that gives the first thing for which a move of the plan `eager` waits, if any. */
+function waitsOf(cluster: ObservedCluster, eager: Plan, patient: Plan): (move: OptionalMove) => Awaited | undefined {
+  const tops = new Map(cluster.slots.map(({ id, top }) => [id, top]));
+  const topOf = ({ resource }: Pick<Awaited, 'resource'>): string => tops.get(resource ?? '') ?? '';
+  const siteOf = (each: Pick<GraphAction, 'resource' | 'node'>): string =>
+    keyOf({ resource: topOf(each), node: each.node ?? '' });
+
+  const preparations = withoutDependents(eager, preparationsIn(cluster, patient));
+  const promising = new Map([...preparations].filter(([, each]) => isPromising(cluster, each)));
+  const onSite = Map.groupBy(preparations.values(), siteOf);
+  const anywhere = Map.groupBy(promising.values(), topOf);
+  const delays = withFollowers(eager, promising);
+  const delayed = Map.groupBy(
+    eager.graph.actions.filter(({ id, kind }) => delays.has(id) && bringsUp(kind)),
+    ({ resource, node, migrateTarget }) => siteOf({ resource, node: migrateTarget ?? node }),
+  );
+  const blockedAnyway = new Set(blockedIn(patient).map(({ resource }) => resource));
+  const blocked = Map.groupBy(
+    blockedIn(eager).filter(({ resource }) => !blockedAnyway.has(resource)),
+    siteOf,
+  );
+
+  return ({ arrivals, prerequisites, beneficiaries, isInterrupted }) => {
+    const there = prerequisites.flatMap((site) => onSite.get(keyOf(site)) ?? []);
+    // Restarting in place is better than waiting for a slow start. Nothing else turns back a move or a recovery that has begun.
+    if (isInterrupted) return there.find(({ event }) => event === 'start');
+    return [
+      ...there,
+      ...arrivals.flatMap((site) => delayed.get(keyOf(site)) ?? []).map(({ id }) => delays.get(id)),
+      ...beneficiaries.flatMap((resource) => anywhere.get(resource) ?? []),
+      ...arrivals.flatMap((site) => blocked.get(keyOf(site)) ?? []),
+    ][0];
+  };
+}
+
+/** Returns the actions of the plan that a move can wait for, by their IDs. */
+function preparationsIn({ slots, observation }: ObservedCluster, { graph }: Plan): ReadonlyMap<string, Awaited> {
+  const scored = new Set(
+    slots
+      .filter(({ instance }) => instance?.clone.isPromotable && instance.clone.hasPromotionScores)
+      .map(({ id }) => id),
+  );
+  const preparations = new Map<string, Awaited>();
+  for (const { id, kind, resource, node } of graph.actions) {
+    if (node === null) continue;
+    if (kind === 'probe' || kind === 'start' || kind === 'promote' || kind === 'fence')
+      preparations.set(id, { event: kind, resource, node });
+    // A recurring monitor is in the plan until its first result. An agent that has set no score by then may never do so.
+    else if (
+      kind === 'monitor' &&
+      resource !== null &&
+      scored.has(resource) &&
+      !observation.slots.get(resource)?.promotionScores.has(node)
+    )
+      preparations.set(id, { event: 'score', resource, node });
+  }
+  return preparations;
+}
+
+/** False if the action may never succeed. A move waits for such an action only if it needs its result on the destination. */
+function isPromising({ model, observation }: ObservedCluster, { resource, node }: Awaited): boolean {
+  if (model.nodes.some(({ name, isUnfit }) => name === node && isUnfit)) return false;
+  return !observation.slots.get(resource ?? '')?.failedOn.start.has(node);
+}
+
+/** Leaves out the starts and promotions that are ordered after a move. The move would only restart them. */
+function withoutDependents(eager: Plan, preparations: ReadonlyMap<string, Awaited>): ReadonlyMap<string, Awaited> {
+  const ofMoves = eager.graph.actions.filter(({ id, kind }) => bringsUp(kind) && !preparations.has(id));
+  const later = withFollowers(eager, new Map(ofMoves.map(({ id }) => [id, id])));
+  return new Map([...preparations].filter(([id, { event }]) => !bringsUp(event) || !later.has(id)));
+}
+
+const bringsUp = (kind: string): boolean => kind === 'start' || kind === 'promote' || kind === 'migrateTo';
+
+/** Takes values by the IDs of actions, and gives each action that directly or indirectly follows one of those the same value. */
+function withFollowers<Value>({ graph }: Plan, values: ReadonlyMap<string, Value>): ReadonlyMap<string, Value> {
+  const edgesFrom = Map.groupBy(graph.edges, ({ first }) => first);
+  const all = new Map(values);
+  for (const [id, value] of all)
+    for (const { then } of edgesFrom.get(id) ?? []) if (!all.has(then)) all.set(then, value);
+  return all;
+}
+
+/** Returns the slots that have a node, but that the plan cannot bring up there. */
+const blockedIn = ({ summary, targets }: Plan): readonly Awaited[] =>
+  summary.flatMap(({ verb, resource, blocked }) => {
+    const node = targets.get(resource ?? '')?.node;
+    return node && (blocked || verb === 'Stop') ? { event: 'blocked', resource, node } : [];
+  });

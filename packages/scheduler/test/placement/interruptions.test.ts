@@ -1,0 +1,370 @@
+/** Tests that the placement interrupts no working service in vain. `docs/reference/scheduling.md` states the rules. */
+import { describe, expect, it } from 'vitest';
+import {
+  type ClusterModel,
+  GENERATED,
+  movesForRoom,
+  type OrderConstraint,
+  type PrimitiveModel,
+  schedule,
+  why,
+} from '../../src/index.ts';
+import {
+  ban,
+  clone,
+  colocate,
+  group,
+  locate,
+  MUST,
+  modelOf,
+  move,
+  placed,
+  primitive,
+  promotable,
+  type Sketch,
+  separate,
+} from './sketch.ts';
+
+type Row = readonly [rule: string, sketch: Sketch, placement: string];
+
+const check = (subject: string, rows: readonly Row[]): void => {
+  describe(subject, () => it.each(rows)('%s', (_, sketch, placement) => expect(placed(sketch)).toBe(placement)));
+};
+
+const plus = (sketch: Sketch, ...constraints: NonNullable<Sketch['constraints']>): Sketch => ({
+  ...sketch,
+  constraints: [...(sketch.constraints ?? []), ...constraints],
+});
+
+function after(first: string, then: string, more: Partial<OrderConstraint> = {}): OrderConstraint {
+  const [resource = '', action] = first.split(' ').reverse();
+  const firstAction = action ? 'promote' : 'start';
+  return { id: `${first} first`, first: resource, firstAction, then, thenAction: 'start', kind: 'mandatory', ...more };
+}
+
+const STOPPED = { 'target-role': 'Stopped' };
+const ranked = (id: string, priority: number): PrimitiveModel => primitive(id, { priority: String(priority) });
+const monitored = (id: string): PrimitiveModel =>
+  primitive(id, {}, { operations: [{ name: 'monitor', intervalMs: 10_000 }] });
+
+const failed = (resource: string, operation: string, ...nodes: readonly string[]): Partial<ClusterModel> => ({
+  failCounts: nodes.map((node) => ({ resource, node, operation, intervalMs: 0, count: 1, lastFailureMs: 1 })),
+});
+
+const SHOP = {
+  resources: [ranked('shop', 100), 'staging'],
+  now: 'shop |',
+  constraints: [separate('staging', 'shop')],
+};
+const NO_ROOM = plus(SHOP, ban('staging', 'n2'));
+const BOTH = { ...SHOP, now: 'shop | staging' };
+
+check('a separated resource of lower priority', [
+  ['moves no working service', NO_ROOM, 'shop |'],
+  ['not by its preference either', plus(BOTH, locate('staging', 'n1', 5000)), 'shop | staging'],
+  ['nor by a move of its own', plus(BOTH, move('staging', 'n1')), 'shop | staging'],
+  [
+    'also if only another part of the service has the priority',
+    plus(
+      { ...NO_ROOM, resources: ['shop', ranked('front', 100), 'staging'], now: 'shop front |' },
+      colocate('front', 'shop'),
+    ),
+    'shop front |',
+  ],
+  [
+    'but a third separated resource lends the service no priority',
+    plus(
+      { ...NO_ROOM, nodes: 3, resources: ['shop', 'staging', ranked('x', 9)], now: 'shop | | x' },
+      separate('x', 'shop'),
+      ban('staging', 'n3'),
+    ),
+    'staging | shop | x',
+  ],
+  [
+    'keeps the service from taking its last node for a preference',
+    plus(BOTH, ban('staging', 'n1'), locate('shop', 'n2', 500)),
+    'shop | staging',
+  ],
+  ['yields to a ban', plus(BOTH, ban('shop', 'n1')), 'staging | shop'],
+  ['yields to a move', plus(BOTH, move('shop', 'n2')), 'staging | shop'],
+  ['yields to a failover', { ...BOTH, nodes: [{ standby: true }, {}] }, '| shop'],
+  [
+    'which a higher priority does too',
+    { ...BOTH, nodes: [{ standby: true }, {}], resources: ['shop', ranked('staging', 100)] },
+    '| shop',
+  ],
+]);
+
+it('names the move that would make room for a lower priority', () => {
+  expect(movesForRoom(schedule(modelOf(NO_ROOM)))).toEqual([{ resource: 'shop', node: 'n2', beneficiary: 'staging' }]);
+  expect(why(modelOf(NO_ROOM), 'staging').suggestion?.command).toBe('move shop n2');
+  expect(movesForRoom(schedule(modelOf(plus(NO_ROOM, ban('staging', 'n1')))))).toEqual([]);
+});
+
+const BACKUP = {
+  resources: [promotable('db'), 'ip', ranked('backup', 1000)],
+  now: 'db* ip | db',
+  scores: { db: [10, 5] },
+  constraints: [colocate('ip', 'promoted db'), colocate('backup', 'unpromoted db'), ban('backup', 'n2')],
+};
+
+check('a dependent of the unpromoted role', [
+  ['does not move the primary', BACKUP, 'db* ip | db'],
+  ['not through a separation either', plus(BACKUP, separate('backup', 'ip')), 'db* ip | db'],
+  ['does not choose the primary in a failover', { ...BACKUP, now: 'db | db' }, 'db* ip | db'],
+  ['not even between equal scores', { ...BACKUP, now: 'db | db', scores: { db: [5, 5] } }, 'db* ip | db'],
+]);
+
+const using = (id: string, priority: number): PrimitiveModel => ({ ...ranked(id, priority), utilization: { cpu: 1 } });
+const ONE_FITS = { nodes: [{ utilization: { cpu: 1 } }], options: { placementStrategy: 'utilization' } } as const;
+const HEIRS = { ...ONE_FITS, resources: [ranked('web', 10), using('cache', 0), using('db', 5)] };
+
+check('resources that inherit one priority are placed by their own', [
+  ['whichever constraint is first', plus(HEIRS, colocate('web', 'cache', 50), colocate('web', 'db', 50)), 'web db'],
+  [
+    'also if they inherit it from different resources',
+    plus(
+      { ...HEIRS, resources: [...HEIRS.resources, ranked('api', 10)] },
+      colocate('web', 'cache', 50),
+      colocate('api', 'db', 50),
+    ),
+    'web db api',
+  ],
+  [
+    'together with their own prerequisites',
+    plus(
+      { ...ONE_FITS, resources: [ranked('web', 10), using('cache', 2), ranked('db', 5), using('disk', 0)] },
+      colocate('web', 'cache', 50),
+      colocate('web', 'db', 50),
+      colocate('db', 'disk'),
+    ),
+    'web db disk',
+  ],
+]);
+
+const FAILBACK = {
+  resources: [clone('server'), 'ip'],
+  now: '| server ip',
+  constraints: [colocate('ip', 'server'), locate('ip', 'n1', 200)],
+};
+const STARTING = { inFlight: [{ kind: 'start', resource: 'server', node: 'n1' }] } as const;
+const unprobed = (sketch: Sketch, node: string): Sketch => ({
+  ...sketch,
+  more: { history: modelOf(sketch).history.filter((entry) => entry.node !== node) },
+});
+const PREFERRING = { resources: ['ip'], now: '| ip', constraints: [locate('ip', 'n1', 200)] };
+
+check('an optional move', [
+  ['waits for a clone instance that it needs', FAILBACK, 'server | server ip'],
+  ['until the start has ended', { ...FAILBACK, more: STARTING }, 'server | server ip'],
+  ['and then goes ahead', { ...FAILBACK, now: 'server | server ip' }, 'server ip | server'],
+  ['also with prefer must', plus(FAILBACK, locate('ip', 'n1', MUST)), 'server | server ip'],
+  [
+    'waits for a clone that it is only ordered after',
+    { ...FAILBACK, constraints: [after('server', 'ip'), locate('ip', 'n1', 200)] },
+    'server | server ip',
+  ],
+  ['does not wait for an unrelated clone', { ...FAILBACK, constraints: PREFERRING.constraints }, 'server ip | server'],
+  ['waits for its probe', unprobed(PREFERRING, 'n1'), '| ip'],
+  ['also on a third node', unprobed({ ...PREFERRING, nodes: 3 }, 'n3'), '| ip |'],
+  [
+    'waits for a replica that has a score, but does not run yet',
+    { resources: [promotable('db')], now: '| db*', scores: { db: [500, 5] } },
+    'db | db*',
+  ],
+  [
+    'is not made if the resource could not start again',
+    plus(
+      { ...PREFERRING, resources: [primitive('setup', STOPPED), 'ip'] },
+      after('setup', 'ip', { symmetrical: false }),
+    ),
+    '| ip',
+  ],
+  [
+    'does not wait for an instance that can start only after it',
+    {
+      resources: ['ip', clone('agent')],
+      now: '| ip agent',
+      constraints: [colocate('agent', 'ip'), locate('ip', 'n1', 500)],
+    },
+    'ip agent |',
+  ],
+  [
+    'nor for a start that it would have to repeat',
+    {
+      resources: ['ip', 'app'],
+      now: '| ip',
+      constraints: [colocate('ip', 'app', 500), locate('app', 'n1', MUST), after('ip', 'app')],
+    },
+    'ip app |',
+  ],
+  [
+    'is not turned back by a probe once it has begun',
+    {
+      ...PREFERRING,
+      nodes: 3,
+      more: {
+        ...unprobed({ ...PREFERRING, nodes: 3 }, 'n3').more,
+        inFlight: [{ kind: 'stop', resource: 'ip', node: 'n2' }],
+      },
+    },
+    'ip |  |',
+  ],
+]);
+
+const WITH_DISK = plus(
+  { ...FAILBACK, resources: [...FAILBACK.resources, 'app'], now: '| server ip app' },
+  colocate('app', 'ip'),
+);
+
+check('no move waits', [
+  ['after a ban of the resource', plus(FAILBACK, ban('ip', 'n2')), 'server ip | server'],
+  ['after a ban of a dependent', plus(WITH_DISK, ban('app', 'n2')), 'server ip app | server'],
+  [
+    'for the recovery of a failed primary',
+    { resources: [promotable('db')], now: 'db | db*!', scores: { db: [500, 5] } },
+    'db* | db',
+  ],
+  ['for a standby', { ...FAILBACK, nodes: [{}, { standby: true }] }, 'server ip |'],
+  ['for a shutdown', { ...FAILBACK, nodes: [{}, { shutdownRequested: true }] }, 'server ip |'],
+  ['on request', plus(WITH_DISK, move('app', 'n1')), 'server ip app | server'],
+  [
+    'if clients cannot reach the node',
+    plus(WITH_DISK, { ...locate('app', 'n1', 100_000), ...GENERATED.clients('app', 'n1') }),
+    'server ip app | server',
+  ],
+]);
+
+const RETURNING = {
+  resources: [promotable('w'), 'web', promotable(monitored('m')), 'mail'],
+  now: 'w* web m* | w',
+  scores: { w: [5, 5], m: [5, null] },
+  constraints: [colocate('web', 'promoted w'), colocate('mail', 'promoted m'), separate('mail', 'web')],
+};
+const REPLICA_RUNS = { ...RETURNING, now: 'w* web m* | w m' };
+const FIRST_MONITOR = {
+  id: 'first',
+  operation: 'monitor',
+  intervalMs: 10_000,
+  callId: 9,
+  status: 'done',
+  exitCode: 0,
+  expectedExitCode: 0,
+} as const;
+
+check('a move that makes room', [
+  ["waits for the beneficiary's replica on every node", RETURNING, 'w* web m* | w m'],
+  ['and for its score', REPLICA_RUNS, 'w* web m* | w m'],
+  ['which makes it needless', { ...REPLICA_RUNS, scores: { w: [5, 5], m: [5, 5] } }, 'w* web m | w m* mail'],
+  [
+    'goes ahead after a first monitor that leaves no score',
+    {
+      ...REPLICA_RUNS,
+      more: {
+        history: modelOf(REPLICA_RUNS).history.map((entry) =>
+          entry.resource === 'm' ? { ...entry, operations: [...entry.operations, FIRST_MONITOR] } : entry,
+        ),
+      },
+    },
+    'w m* mail | w* web m',
+  ],
+  [
+    'or without a monitor',
+    { ...REPLICA_RUNS, resources: [promotable('w'), 'web', promotable('m'), 'mail'] },
+    'w m* mail | w* web m',
+  ],
+  ['or after a failed start', { ...RETURNING, more: failed('m', 'start', 'n2') }, 'w m* mail | w* web m'],
+]);
+
+it.each([
+  [FAILBACK, 'ip', 'the move of ip to n1 waits for the start of server on n1'],
+  [unprobed(PREFERRING, 'n1'), 'ip', 'the move of ip to n1 waits for the probe of ip on n1'],
+  [REPLICA_RUNS, 'mail', 'the move of w to n2 waits for the promotion score of m on n2'],
+])('why names what a move waits for: %#', (sketch, resource, sentence) => {
+  expect(why(modelOf(sketch), resource).reasons[0]?.sentence).toBe(sentence);
+});
+
+const retrying = (resource: string, operation: 'start' | 'promote', node: string): Partial<ClusterModel> => ({
+  attempts: [{ resource, operation, node }],
+});
+const ONLY_ON_N2 = { resources: ['db', 'web'], now: 'db |', constraints: [colocate('web', 'db'), ban('web', 'n1')] };
+const VOLUME_ON_N2 = {
+  resources: [promotable('w'), 'web', 'mail'],
+  now: 'w | w mail',
+  scores: { w: [null, 5] },
+  constraints: [colocate('web', 'promoted w'), separate('mail', 'web')],
+};
+
+check('a retry', [
+  ['attracts no prerequisite', { ...ONLY_ON_N2, more: retrying('web', 'start', 'n2') }, 'db |'],
+  ['unlike an ordinary start', ONLY_ON_N2, '| db web'],
+  [
+    'gets no room from a separated service',
+    { ...NO_ROOM, resources: ['shop', 'staging'], more: retrying('staging', 'start', 'n1') },
+    'shop |',
+  ],
+  [
+    'displaces nothing through its dependents',
+    { ...VOLUME_ON_N2, more: retrying('w', 'promote', 'n2') },
+    'w | w* mail',
+  ],
+  ['until it has succeeded', { ...VOLUME_ON_N2, now: 'w | w* mail' }, 'w mail | w* web'],
+  [
+    'takes no capacity from a running resource',
+    { ...ONE_FITS, resources: [using('a', 0), using('b', 9)], now: 'a', more: retrying('b', 'start', 'n1') },
+    'a',
+  ],
+]);
+
+const REFUSED = {
+  resources: [promotable('v1'), promotable('v2'), 'web'],
+  now: 'v1 v2 | v1 v2',
+  scores: { v1: [5, 500], v2: [5, 500] },
+  constraints: [colocate('web', 'promoted v1'), colocate('web', 'promoted v2')],
+  more: failed('v2', 'promote', 'n2'),
+};
+
+check('a failed promotion', [
+  ['bans the role, and the replica keeps running', REFUSED, 'v1* v2* web | v1 v2'],
+  ['also against a move', plus(REFUSED, move('web', 'n2')), 'v1* v2* web | v1 v2'],
+  ['but not if the other node is in standby', { ...REFUSED, nodes: [{ standby: true }, {}] }, '| v1* v2* web'],
+  ['or cannot run the whole service', plus(REFUSED, ban('web', 'n1')), 'v1 v2 | v1* v2* web'],
+  ['or has no score', { ...REFUSED, scores: { v1: [5, 5], v2: [null, 5] } }, 'v1 v2 | v1* v2* web'],
+  [
+    'and moves no primary that has been promoted there since',
+    { ...REFUSED, now: 'v1 v2 | v1* v2* web' },
+    'v1 v2 | v1* v2* web',
+  ],
+]);
+
+const SITE = {
+  resources: [promotable('data'), group('site', ['ip', 'server', 'helper'])],
+  now: 'data* ip server helper | data',
+  scores: { data: [5, 5] },
+  constraints: [colocate('promoted data', 'site'), after('promote data', 'site')],
+};
+const NOWHERE = [ban('helper', 'n1'), ban('helper', 'n2')];
+
+check('a later member of a group that waits for its dependent', [
+  ['can run nowhere without harm', plus(SITE, ...NOWHERE), 'data* ip server | data'],
+  ['still moves the group', plus(SITE, ban('helper', 'n1')), 'data | data* ip server helper'],
+  [
+    'also if the wait is a colocation',
+    { ...SITE, constraints: [colocate('promoted data', 'site'), colocate('site', 'promoted data'), ...NOWHERE] },
+    'data* ip server | data',
+  ],
+  [
+    'or passes through another resource',
+    {
+      ...SITE,
+      resources: [...SITE.resources, 'fs'],
+      constraints: [
+        colocate('promoted data', 'site'),
+        colocate('fs', 'promoted data'),
+        after('fs', 'server'),
+        ...NOWHERE,
+      ],
+    },
+    'data* ip server fs | data',
+  ],
+]);
