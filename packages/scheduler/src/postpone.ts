@@ -44,7 +44,7 @@ function waitsOf(cluster: ObservedCluster, eager: Plan, patient: Plan): (move: O
   const siteOf = (each: Pick<GraphAction, 'resource' | 'node'>): string =>
     keyOf({ resource: topOf(each), node: each.node ?? '' });
 
-  const preparations = withoutDependents(eager, preparationsIn(cluster, patient));
+  const preparations = unaffectedBy(eager, preparationsIn(cluster, patient));
   const promising = new Map([...preparations].filter(([, each]) => isPromising(cluster, each)));
   const onSite = Map.groupBy(preparations.values(), siteOf);
   const anywhere = Map.groupBy(promising.values(), topOf);
@@ -102,11 +102,12 @@ function isPromising({ model, observation }: ObservedCluster, { resource, node }
   return !observation.slots.get(resource ?? '')?.failedOn.start.has(node);
 }
 
-/** Leaves out the starts and promotions that are ordered after a move. The move would only restart them. */
-function withoutDependents(eager: Plan, preparations: ReadonlyMap<string, Awaited>): ReadonlyMap<string, Awaited> {
+/** Leaves out the starts and promotions that the moves would undo or repeat: `eager` lacks them, or orders them after a move. */
+function unaffectedBy(eager: Plan, preparations: ReadonlyMap<string, Awaited>): ReadonlyMap<string, Awaited> {
   const ofMoves = eager.graph.actions.filter(({ id, kind }) => bringsUp(kind) && !preparations.has(id));
   const later = withFollowers(eager, new Map(ofMoves.map(({ id }) => [id, id])));
-  return new Map([...preparations].filter(([id, { event }]) => !bringsUp(event) || !later.has(id)));
+  const kept = new Set(eager.graph.actions.flatMap(({ id }) => (later.has(id) ? [] : id)));
+  return new Map([...preparations].filter(([id, { event }]) => !bringsUp(event) || kept.has(id)));
 }
 
 const bringsUp = (kind: string): boolean => kind === 'start' || kind === 'promote' || kind === 'migrateTo';
