@@ -5,6 +5,7 @@
 import { assertNever } from '@nyx/foundation';
 import type { ResourceAgent } from '../model/resource.ts';
 import type { AttributeCondition, CalendarRange, Condition, DateCondition } from '../model/rule.ts';
+import { attributeMatches } from './attribute-comparison.ts';
 import { calendarFields } from './calendar.ts';
 import { type Clock, instantOf, type TimeZone, utcOffsetMs } from './time-zone.ts';
 
@@ -25,7 +26,8 @@ export function holds(condition: Condition, context: RuleContext): boolean {
     case 'or':
       return condition.parts.some((part) => holds(part, context));
     case 'attribute':
-      return context.nodeAttribute !== undefined && attributeHolds(condition, context, context.nodeAttribute);
+      if (!context.nodeAttribute) return false;
+      return attributeMatches(context.nodeAttribute(condition.attribute), condition, operandOf(condition, context));
     case 'date':
       return dateHolds(condition, context);
     case 'resource': {
@@ -64,83 +66,11 @@ export function dependsOnTime(condition: Condition): boolean {
 const kindsIn = (condition: Condition): readonly Condition['kind'][] =>
   condition.kind === 'and' || condition.kind === 'or' ? condition.parts.flatMap(kindsIn) : [condition.kind];
 
-function referenceValue(condition: AttributeCondition, context: RuleContext): string | null {
-  const value = condition.value ?? null;
-  if (value === null) return null;
-  const ownOf = (values: Readonly<Record<string, string>> = {}): string | null =>
-    Object.hasOwn(values, value) ? (values[value] ?? null) : null;
-  if (condition.valueSource === 'param') return ownOf(context.parameters);
-  if (condition.valueSource === 'meta') return ownOf(context.meta);
-  return value;
-}
-
-function attributeHolds(
-  condition: AttributeCondition,
-  context: RuleContext,
-  attribute: (name: string) => string | null,
-): boolean {
-  const actual = attribute(condition.attribute);
-  switch (condition.comparison) {
-    case 'defined':
-      return actual !== null;
-    case 'notDefined':
-      return actual === null;
-    default: {
-      const reference = referenceValue(condition, context);
-      const order = compareValues(actual, reference, condition);
-      return order !== null && comparisonHolds(condition.comparison, order, actual === null || reference === null);
-    }
-  }
-}
-
-function comparisonHolds(comparison: AttributeCondition['comparison'], order: number, missing: boolean): boolean {
-  switch (comparison) {
-    case 'eq':
-      return order === 0;
-    case 'ne':
-      return order !== 0;
-    case 'lt':
-      return !missing && order < 0;
-    case 'lte':
-      return !missing && order <= 0;
-    case 'gt':
-      return !missing && order > 0;
-    case 'gte':
-      return !missing && order >= 0;
-    default:
-      return false;
-  }
-}
-
-const isNumeric = (text: string): boolean => /^\s*[+-]?(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?\s*$/.test(text);
-const sign = (value: number): number => (value < 0 ? -1 : value > 0 ? 1 : 0);
-
-function compareValues(actual: string | null, reference: string | null, condition: AttributeCondition): number | null {
-  if (actual === null || reference === null) return actual === reference ? 0 : actual === null ? -1 : 1;
-  const ordering = condition.comparison !== 'eq' && condition.comparison !== 'ne';
-  let type = condition.valueType ?? 'string';
-  if (condition.valueType === undefined && ordering) {
-    const decimal = actual.includes('.') || reference.includes('.');
-    type = decimal ? 'number' : 'integer';
-  }
-  if ((type === 'number' || type === 'integer') && isNumeric(actual) && isNumeric(reference)) {
-    const cut = type === 'integer' ? Math.trunc : (value: number) => value;
-    return sign(cut(Number(actual)) - cut(Number(reference)));
-  }
-  if (type === 'version') return compareVersions(actual, reference);
-  const left = actual.toLowerCase();
-  const right = reference.toLowerCase();
-  return left < right ? -1 : left > right ? 1 : 0;
-}
-
-export function compareVersions(left: string, right: string): number {
-  const a = left.split('.').map((part) => Number.parseInt(part, 10) || 0);
-  const b = right.split('.').map((part) => Number.parseInt(part, 10) || 0);
-  for (let index = 0; index < Math.max(a.length, b.length); index += 1) {
-    const difference = (a[index] ?? 0) - (b[index] ?? 0);
-    if (difference !== 0) return sign(difference);
-  }
-  return 0;
+/** Returns the value to compare with: the condition's own, or that of the parameter or meta attribute that it names. */
+function operandOf({ value, valueSource = 'literal' }: AttributeCondition, context: RuleContext): string | null {
+  if (value === undefined || valueSource === 'literal') return value ?? null;
+  const settings = (valueSource === 'param' ? context.parameters : context.meta) ?? {};
+  return Object.hasOwn(settings, value) ? (settings[value] ?? null) : null;
 }
 
 /** Returns the start and the end of a date condition as instants, in milliseconds since the Unix epoch. */
