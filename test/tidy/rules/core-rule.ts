@@ -56,6 +56,9 @@ const FORBIDDEN_GLOBALS: ReadonlySet<string> = new Set([
 /** The only core file that may use `Intl`, whose data differs between releases. */
 const TIME_ZONE_FILE = 'packages/scheduler/src/rules/time-zone.ts';
 
+/** The only core file that may use `Date`, and only to convert a given time. */
+const CALENDAR_FILE = 'packages/scheduler/src/rules/calendar.ts';
+
 export function coreRule(file: RepositoryFile): readonly Violation[] {
   const { source } = file;
   if (!source || !isCore(file.path)) return [];
@@ -81,6 +84,7 @@ export function coreRule(file: RepositoryFile): readonly Violation[] {
       );
     if (node.type !== 'Identifier' || typeof node.name !== 'string' || !FORBIDDEN_GLOBALS.has(node.name)) return;
     if (node.name === 'Intl' && file.path === TIME_ZONE_FILE) return;
+    if (node.name === 'Date' && file.path === CALENDAR_FILE && constructsFromOneArgument(parent)) return;
     if (declared.has(node.name) || isMerelyNamed(parent, property)) return;
     report(
       node.start,
@@ -112,6 +116,9 @@ function checkImports(source: SourceFile, report: Report): void {
     }
   }
 }
+
+const constructsFromOneArgument = (node: SyntaxNode | null): boolean =>
+  node?.type === 'NewExpression' && Array.isArray(node.arguments) && node.arguments.length === 1;
 
 const isMathRandom = (node: SyntaxNode): boolean =>
   node.type === 'MemberExpression' &&

@@ -2,6 +2,9 @@
 
 const DAY_MS = 86_400_000;
 
+/** With an argument, `Date` does not read the clock. */
+const dateAt = (epochMs: number) => new Date(epochMs);
+
 export interface CalendarFields {
   readonly year: number;
   readonly month: number;
@@ -16,53 +19,36 @@ export interface CalendarFields {
   readonly weekYear: number;
 }
 
-/** Returns the number of days from 1970-01-01 to the given date in the proleptic Gregorian calendar. */
-export function daysFromCivil(year: number, month: number, day: number): number {
-  const y = month <= 2 ? year - 1 : year;
-  const era = Math.floor(y / 400);
-  const yearOfEra = y - era * 400;
-  const dayOfYear = Math.floor((153 * (month + (month > 2 ? -3 : 9)) + 2) / 5) + day - 1;
-  const dayOfEra = yearOfEra * 365 + Math.floor(yearOfEra / 4) - Math.floor(yearOfEra / 100) + dayOfYear;
-  return era * 146_097 + dayOfEra - 719_468;
+/** Returns the days from 1970-01-01 to a date. A month or day that is out of range carries over. */
+function daysUntil(year: number, month: number, day: number): number {
+  // Date.UTC would read the years 0 to 99 as 1900 to 1999.
+  return dateAt(0).setUTCFullYear(year, month - 1, day) / DAY_MS;
 }
 
-function civilFromDays(days: number): { year: number; month: number; day: number } {
-  const shifted = days + 719_468;
-  const era = Math.floor(shifted / 146_097);
-  const dayOfEra = shifted - era * 146_097;
-  const yearOfEra = Math.floor(
-    (dayOfEra - Math.floor(dayOfEra / 1460) + Math.floor(dayOfEra / 36_524) - Math.floor(dayOfEra / 146_096)) / 365,
-  );
-  const dayOfYear = dayOfEra - (365 * yearOfEra + Math.floor(yearOfEra / 4) - Math.floor(yearOfEra / 100));
-  const shiftedMonth = Math.floor((5 * dayOfYear + 2) / 153);
-  const day = dayOfYear - Math.floor((153 * shiftedMonth + 2) / 5) + 1;
-  const month = shiftedMonth < 10 ? shiftedMonth + 3 : shiftedMonth - 9;
-  return { year: yearOfEra + era * 400 + (month <= 2 ? 1 : 0), month, day };
-}
-
-const weekdayOf = (days: number): number => ((((days + 3) % 7) + 7) % 7) + 1;
+const weekdayOf = (days: number): number => dateAt(days * DAY_MS).getUTCDay() || 7;
 
 /** Returns the Monday of the year's first ISO week, in days since 1970-01-01. */
 function firstWeekStart(year: number): number {
-  const fourth = daysFromCivil(year, 1, 4);
+  const fourth = daysUntil(year, 1, 4);
   return fourth - (weekdayOf(fourth) - 1);
 }
 
 export function calendarFields(epochMs: number): CalendarFields {
+  const date = dateAt(Math.floor(epochMs));
+  const year = date.getUTCFullYear();
   const days = Math.floor(epochMs / DAY_MS);
-  const secondsOfDay = Math.floor((epochMs - days * DAY_MS) / 1000);
-  const { year, month, day } = civilFromDays(days);
-  let weekYear = year + 1;
-  while (firstWeekStart(weekYear) > days) weekYear -= 1;
+  const weekday = weekdayOf(days);
+  // An ISO week belongs to the year of its Thursday.
+  const weekYear = dateAt((days - weekday + 4) * DAY_MS).getUTCFullYear();
   return {
     year,
-    month,
-    day,
-    hours: Math.floor(secondsOfDay / 3600),
-    minutes: Math.floor(secondsOfDay / 60) % 60,
-    seconds: secondsOfDay % 60,
-    yearDay: days - daysFromCivil(year, 1, 1) + 1,
-    weekday: weekdayOf(days),
+    month: date.getUTCMonth() + 1,
+    day: date.getUTCDate(),
+    hours: date.getUTCHours(),
+    minutes: date.getUTCMinutes(),
+    seconds: date.getUTCSeconds(),
+    yearDay: days - daysUntil(year, 1, 1) + 1,
+    weekday,
     week: Math.floor((days - firstWeekStart(weekYear)) / 7) + 1,
     weekYear,
   };
@@ -75,9 +61,9 @@ function parseDateDays(text: string): number | null {
   const match = DATE.exec(text);
   if (!match) return null;
   const year = Number(match[1]);
-  if (match[2] !== undefined) return daysFromCivil(year, Number(match[2]), Number(match[3]));
+  if (match[2] !== undefined) return daysUntil(year, Number(match[2]), Number(match[3]));
   if (match[4] !== undefined) return firstWeekStart(year) + (Number(match[4]) - 1) * 7 + Number(match[5] ?? 1) - 1;
-  return daysFromCivil(year, 1, 1) + Number(match[6] ?? 1) - 1;
+  return daysUntil(year, 1, 1) + Number(match[6] ?? 1) - 1;
 }
 
 /** Returns the time of day as written, and by how much it is ahead of UTC. */
@@ -130,18 +116,19 @@ export interface CalendarDuration {
   readonly seconds?: number;
 }
 
+/** `Date` ends in the year 275760, and a CIB may express "forever" with more years than that. */
+const MONTHS_MAX = 100_000 * 12;
+
 /**
  * Adds a duration to a timestamp. Adding months keeps the day of the month, limited to the last day of the resulting
  * month.
  */
 export function addDuration(epochMs: number, duration: CalendarDuration): number {
-  const fields = calendarFields(epochMs);
-  const months = fields.year * 12 + fields.month - 1 + (duration.years ?? 0) * 12 + (duration.months ?? 0);
-  const year = Math.floor(months / 12);
-  const month = months - year * 12 + 1;
-  const lastDay =
-    daysFromCivil(month === 12 ? year + 1 : year, month === 12 ? 1 : month + 1, 1) - daysFromCivil(year, month, 1);
-  const days = daysFromCivil(year, month, Math.min(fields.day, lastDay));
+  const { year, month, day } = calendarFields(epochMs);
+  const months = (duration.years ?? 0) * 12 + (duration.months ?? 0);
+  const endMonth = month + Math.max(-MONTHS_MAX, Math.min(months, MONTHS_MAX));
+  // Day 0 is the last day of the month before.
+  const days = Math.min(daysUntil(year, endMonth, day), daysUntil(year, endMonth + 1, 0));
   const timeMs = ((epochMs % DAY_MS) + DAY_MS) % DAY_MS;
   const seconds =
     (((duration.weeks ?? 0) * 7 + (duration.days ?? 0)) * 24 + (duration.hours ?? 0)) * 3600 +
