@@ -116,6 +116,28 @@ describe('the ban of a stale replica', () => {
     expect(scene.host('node-2').hasTakenPart).toBe(true);
   });
 
+  it.each([
+    ['lower', 'node-1', 'node-2'],
+    ['higher', 'node-2', 'node-1'],
+  ])('outlasts a blackout if its node has the %s ID', (_, replica, primary) => {
+    let failing = replica;
+    const scene = Scene.started({
+      document: database(),
+      agent: ({ kind, resource }, node) =>
+        kind === 'start' && resource === 'data' && node === failing ? { exitCode: 1, takesEffect: false } : null,
+    });
+    expect(scene.log).toContain(`promote data ${primary}`);
+    scene.runFor(5000);
+    failing = primary;
+    scene.kill('node-1', 'node-2');
+    const from = scene.log.length;
+    scene.boot();
+    scene.settle();
+    expect(scene.log.slice(from).filter((line) => /^(start|promote) data/.test(line))).toEqual([
+      `start data ${primary}`,
+    ]);
+  });
+
   it('outlasts the recovery of its network', () => {
     const { scene, expectNoPromotion } = withStaleReplica();
     scene.impair('node-2', 'no carrier');

@@ -52,11 +52,17 @@ export const primariesOf = ({ state, configuration }: ConfiguredState): readonly
   );
 
 /** Whether the instance is monitored as promoted, and the DC's plan leaves it so. */
-const isSteadyPrimary = ({ state, configuration }: ConfiguredState, placed: PlacedPrimitive, instance: Instance) =>
-  (instance.state === 'promoted' || (instance.wasPromoted && instance.isRechecked)) &&
-  !instance.mayEnd &&
-  findNode(state, instance.node)?.condition === 'online' &&
-  !maintenanceOf(effectiveOverrides(state, configuration), placed, instance.node);
+function isSteadyPrimary({ state, configuration }: ConfiguredState, placed: PlacedPrimitive, instance: Instance) {
+  const node = findNode(state, instance.node);
+  return (
+    (instance.state === 'promoted' || (instance.wasPromoted && instance.isRechecked)) &&
+    !instance.mayEnd &&
+    node?.condition === 'online' &&
+    // After a blackout, the state on disk shows the primary's node as online until its own arrival is applied.
+    !node.uncertain &&
+    !maintenanceOf(effectiveOverrides(state, configuration), placed, instance.node)
+  );
+}
 
 /** Returns the primitive, and those that cannot run without it. */
 function withDependents(configuration: ClusterConfiguration, id: string): ReadonlySet<string> {
