@@ -523,6 +523,29 @@ describe('the report of a monitor', () => {
     expect(state.transition.moves.map((move) => `${move.resource} ${move.to}`)).toEqual(expected);
   });
 
+  rules<[string, number, Partial<Report>, Instance['fallback']]>({
+    'of a crash allows a fallback only after a run of 30 s': [
+      ['start', 30_000, { trigger: 'kernel event' }, 'possible'],
+      ['start', 29_000, { trigger: 'kernel event' }, 'over'],
+      ['monitor', 30_000, { trigger: 'kernel event' }, 'possible'],
+    ],
+    'of a crash does not count the time since the previous monitor as part of the run': [
+      ['start', 40_000, {}, 'possible'],
+      ['start', 39_000, {}, 'over'],
+      ['start', 50_000, { status: 'timed-out', durationMs: 20_000 }, 'over'],
+    ],
+  })((since, agoMs, changes, expected) => {
+    const clusterMs = 100_000;
+    const history = [
+      record('stop', { lastChangeMs: 0 }),
+      record(since, { id: 'since', lastChangeMs: clusterMs - agoMs }),
+      monitor(0),
+    ];
+    const situation = { resources: `web: { ${DUMMY}, migration-threshold: 1 }`, state: { clusterMs } };
+    const context = reported({ ...HEALTHY, history }, { exitCode: 7, ...changes }, situation);
+    expect(webIn(context)?.fallback).toBe(expected);
+  });
+
   it.each([
     ['interval', FIRST, 1],
     ['kernel event', HEALTHY, null],

@@ -39,12 +39,13 @@ function withBrokenStandby(options: SceneOptions = {}, resource = 'web', run: Pa
     scene.crash(resource);
     untilNext(`stop ${resource} node-1`);
   };
-  /** Returns as soon as the failover has begun. */
-  const crashThrice = (): void => {
+  /** Returns as soon as the failover has begun. The last crash comes `ranMs` after the start. */
+  const crashThrice = (ranMs = 31_000): void => {
     for (const _ of [1, 2]) {
       crash();
       scene.settle();
     }
+    scene.runFor(ranMs);
     crash();
   };
   const fallbacks = (): number =>
@@ -143,6 +144,35 @@ describe('there is no fallback', () => {
     faults.set(/start web/, FAILS);
     crash();
     expectNoFallback();
+  });
+
+  it('to a node in a crash loop, so the other node gets the retries', () => {
+    const { scene, faults, crashThrice, untilNext, fallbacks } = withBrokenStandby();
+    crashThrice(1000);
+    untilNext('stop web node-2');
+    faults.clear();
+    scene.runUntil(() => scene.placeOf('web') !== null);
+    expect([fallbacks(), scene.placeOf('web')]).toEqual([0, 'node-2']);
+  });
+
+  it.each([
+    ['one member', ['address']],
+    ['two members', ['disk', 'address']],
+  ])('if another member cannot start, but the next step lifts the bans of %s', (_, crashed) => {
+    const { scene, faults, fallbacks } = withBrokenStandby({
+      document: site('defaults: { migration-threshold: 1 }\n'),
+    });
+    // Both monitors fail before their resources are stopped.
+    faults.set(/stop web node-1/, { durationMs: 2000 });
+    scene.runFor(31_000);
+    for (const resource of crashed) scene.crash(resource);
+    scene.runFor(WATCH_MS + 10_000);
+    expect([fallbacks(), scene.placeOf('address'), scene.placeOf('web')]).toEqual([0, 'node-2', null]);
+    const commands = crashed.map((resource) => `\`nyxctl cleanup ${resource} --node node-1\``).join(' and ');
+    expect(scene.core('node-1').status().verdict.problems[0]?.nextStep?.text).toContain(`try there, run ${commands}.`);
+    for (const resource of crashed) scene.ask('node-1', { type: 'cleanup', resource, node: 'node-1' });
+    scene.settle();
+    scene.expectService('node-1');
   });
 
   it('if the resource has run on the other node meanwhile', () => {

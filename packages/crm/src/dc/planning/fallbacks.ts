@@ -1,7 +1,7 @@
 /**
  * Decides whether a failover that has failed is undone (decision 0094).
  *
- * Crashes ban a node on which the resource can at least start. If it then starts nowhere else, that node is the best one left.
+ * Crashes ban a node on which the resource can at least run for a while. If it then starts nowhere else, that node is the best one left.
  * A retry cannot go there, because it moves nothing. But at the end of the failover, the service has only just been moved, so
  * no client relies on its new place, and no administrator has begun a repair there.
  */

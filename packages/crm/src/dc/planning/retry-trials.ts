@@ -11,6 +11,7 @@ import type { ClusterModel, GraphAction, Schedule } from '@nyx/scheduler';
 import { isHardError } from '@nyx/scheduler/replay';
 import type { PartitionRole } from '../../replicated/agreement/primary-component.ts';
 import { actionsFor } from '../../replicated/rules/safety.ts';
+import { isBanned } from '../../replicated/rules/waivers.ts';
 import { type ConfiguredState, isNodeOnline, onlineNames } from '../../replicated/state/cluster-state.ts';
 import { type Instance, type InstanceKey, instancesOf } from '../../replicated/state/instance.ts';
 import { makesRun } from '../../replicated/state/instance-queries.ts';
@@ -64,12 +65,21 @@ export function chooseAttempts<Service extends StrandedService>(
   view: TrialView,
   services: readonly Service[],
 ): readonly (Attempt<Service> & { readonly untried: readonly Instance[] })[] {
-  const trials = onlineNames(view.state).flatMap((node) =>
-    usefulAttempts(
+  const trials = onlineNames(view.state).flatMap((node) => {
+    const useful = usefulAttempts(
       view,
       services.map((service) => attemptOn(view, service, node)).filter(({ instances }) => instances.length > 0),
-    ),
-  );
+    );
+    const tried = new Set(useful.map(({ service }) => service));
+    return [
+      ...useful,
+      ...movesTo(
+        view,
+        services.filter((service) => !tried.has(service)),
+        node,
+      ),
+    ];
+  });
   const chosen = [...Map.groupBy(trials, ({ service }) => service).values()].flatMap((own) => {
     const untried = own.flatMap(({ harm, instances }) => (harm === 'interruption' ? instances : []));
     const [next] = own.filter(({ harm }) => harm === null).sort((one, other) => lastFailure(one) - lastFailure(other));
@@ -92,6 +102,19 @@ function attemptOn<Service extends StrandedService>(
     return each.node === node && clone && !clone.promotion;
   });
   return { service, instances };
+}
+
+/** Returns the trials that would help by also lifting the bans of members that run elsewhere, and so by moving them. */
+function movesTo<Service extends StrandedService>(
+  view: TrialView,
+  services: readonly Service[],
+  node: string,
+): readonly Trial<Service>[] {
+  const attempts = services.flatMap((service) => {
+    const instances = service.waivable.filter((each) => each.node === node && isBanned(view.configuration, each));
+    return instances.some(({ resource }) => !service.missing.includes(resource)) ? { service, instances } : [];
+  });
+  return usefulAttempts(view, attempts).filter(({ harm }) => harm === 'interruption');
 }
 
 const lastFailure = ({ instances }: Attempt<StrandedService>): number =>

@@ -12,6 +12,7 @@
 import { type ClusterConfiguration, primitiveOf, serviceLayout, topLevelOf } from '@nyx/config';
 import type { OperationRecord } from '@nyx/scheduler';
 import { isHardError } from '@nyx/scheduler/replay';
+import type { Report } from '../messages/messages.ts';
 import type { ClusterState, ConfiguredState } from '../state/cluster-state.ts';
 import { type Instance, instancesOf } from '../state/instance.ts';
 import { mayRun } from '../state/instance-queries.ts';
@@ -54,6 +55,21 @@ export function noteFailureForFallbacks(view: ConfiguredState, failed: Instance,
     if (!hasTimedOut)
       failed.failures = failed.failures.map((own) => (own.latest === failure ? { ...own, isFromFallback: true } : own));
   }
+}
+
+/** A resource that crashes sooner than this after its start has not shown that its node can serve. */
+const PROVEN_RUN_SECONDS = 30;
+
+/** Rules out the fallback to a node in a crash loop. Call it once the failed monitor of `report` has been recorded. */
+export function forgoFallbackAfterShortRun(state: ClusterState, instance: Instance, report: Report): void {
+  if (instance.fallback !== 'possible') return;
+  // After a cleanup or a restart of the manager, the history begins with a probe instead of the start.
+  const sinceMs = instance.history.findLast(({ intervalMs }) => intervalMs === 0)?.lastChangeMs ?? state.clusterMs;
+  // Without a kernel event, the resource may have crashed right after the previous monitor.
+  const unnoticedMs = report.durationMs + (report.trigger === 'interval' ? report.intervalMs : 0);
+  // A monitor of every 10 s lands on the limit, where a few milliseconds should not decide.
+  const ranSeconds = Math.round((state.clusterMs - unnoticedMs - sinceMs) / 1000);
+  if (ranSeconds < PROVEN_RUN_SECONDS) instance.fallback = 'over';
 }
 
 /** Ends the waiver of a fallback that has not arrived, so that nothing moves later. */

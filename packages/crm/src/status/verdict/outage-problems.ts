@@ -2,7 +2,7 @@
 
 import type { HealthState } from '@nyx/contract';
 import { nextStepOf, type ProblemDraft, type StepDraft, worstState } from '@nyx/contract/problems';
-import { joinSentences, listed, listedInFull, type NyxErrorCode, t, withPeriod } from '@nyx/foundation';
+import { joinSentences, listed, listedInFull, marked, type NyxErrorCode, t, withPeriod } from '@nyx/foundation';
 import { hasFailedToStart, type ResourceAssessment } from '../../health/services.ts';
 import { hasCode, renderPhrase } from '../../reporting/phrases.ts';
 import {
@@ -173,13 +173,11 @@ function awaitedNode(cause: OutageCause): string | null {
 function repairStep(facts: HealthFacts, top: string, resource: string): StepDraft {
   const { attemptFor, allowsRetry } = facts;
   const outlook = attemptFor(top) ? [t`Nyx keeps trying to start the service, but moves nothing that runs.`] : [];
-  const untried = facts
-    .untriedFor(resource)
-    .slice(0, 3)
-    .map(
-      ({ resource: banned, node }) =>
-        t`It does not retry on ${node}. To move the service and try there, run \`nyxctl cleanup ${banned} --node ${node}\`.`,
-    );
+  const untried = [...Map.groupBy(facts.untriedFor(resource), ({ node }) => node)].slice(0, 3).map(([node, bans]) => {
+    const commands = new Set(bans.map((ban) => `nyxctl cleanup ${ban.resource} --node ${node}`));
+    const cleanups = [...commands].map((command) => marked`\`${command}\``);
+    return t`It does not retry on ${node}. To move the service and try there, run ${listedInFull(cleanups)}.`;
+  });
   const setting = allowsRetry(resource)
     ? []
     : [

@@ -7,6 +7,7 @@ import type { ResultParameters } from '../../../reporting/resource-events.ts';
 import { isLeaving } from '../../machines/node-machine.ts';
 import type { Report, Result } from '../../messages/messages.ts';
 import { recordArrival, recordBookmark, recordResult, writeEntry, writeTrigger } from '../../reporting/record.ts';
+import { forgoFallbackAfterShortRun } from '../../rules/fallbacks.ts';
 import { noteNotified } from '../../rules/post-notifications.ts';
 import { claimObstacle } from '../../rules/unpromotable-volumes.ts';
 import { withChange } from '../../state/agent-attributes.ts';
@@ -164,6 +165,7 @@ export function applyReport(context: ApplyContext, report: Report): void {
     if (inFlight && ended.exitCode === OCF.promoted) state.lastPromoted[resource] = node;
     return;
   }
+  if (isNew) forgoFallbackAfterShortRun(state, instance, report);
   noteFailure(context, ended, report.trigger);
   const multiple = findMultipleActive(context, ended);
   if (multiple !== null) {
