@@ -22,7 +22,7 @@ import {
   type OrderSetConstraint,
   readCondition,
 } from '@nyx/scheduler';
-import { blocking, changed, type Decisions, type Judgement } from './findings.ts';
+import { blocking, changed, type Decisions, type Judgement, toDecide } from './findings.ts';
 
 export interface ConstraintConversion {
   /** Returns the imported name of a resource and whether it is promotable, or `null` if it was not imported. */
@@ -45,7 +45,7 @@ export function convertConstraints(
     ...colocations.flatMap((each) => convertColocation(conversion, each)),
     ...orders.flatMap((each) => convertOrder(conversion, each)),
   ];
-  return withoutRepetition(converted);
+  return withoutRepetition(conversion, converted);
 }
 
 function decide(conversion: ConstraintConversion, id: string, judgement: Judgement): readonly [] {
@@ -208,7 +208,14 @@ function convertOrder(
       stage.steps.some((later) => conversion.isWithin(earlier.resource, later.resource)),
     ),
   );
-  return isNested ? decide(conversion, id, WITHIN) : [{ kind: 'order', id, stages, strictness, symmetrical }];
+  if (isNested) return decide(conversion, id, WITHIN);
+  if (stages.flatMap(({ steps }) => steps).length < chain.flatMap(({ steps }) => steps).length)
+    decide(
+      conversion,
+      id,
+      toDecide('the order omits its steps for a resource that was not imported or lacks that role'),
+    );
+  return [{ kind: 'order', id, stages, strictness, symmetrical }];
 }
 
 type Chain = readonly {
@@ -227,43 +234,30 @@ const chainOfSets = ({ sets }: OrderSetConstraint): Chain =>
     isOneEnough: !requireAll,
   }));
 
-/**
- * Merges duplicate constraints, which Nyx's validation would reject. The scores of duplicate location constraints are
- * added; of other duplicates, the first is kept.
- */
-function withoutRepetition(constraints: readonly ConstraintConfiguration[]): readonly ConstraintConfiguration[] {
-  const known = new Map<string, ConstraintConfiguration>();
-  for (const constraint of constraints) {
-    const key = subjectOf(constraint);
-    const before = known.get(key);
-    if (!before) known.set(key, constraint);
-    else if (before.kind === 'location' && constraint.kind === 'location') {
-      known.set(key, { ...before, score: sumOf(before.score, constraint.score) });
-    }
-  }
-  return [...known.values()];
+/** Merges equal constraints, which Nyx's validation would reject. Their scores add up, as they do in Pacemaker. */
+function withoutRepetition(
+  conversion: ConstraintConversion,
+  constraints: readonly ConstraintConfiguration[],
+): readonly ConstraintConfiguration[] {
+  const kept = new Map<string, ConstraintConfiguration>();
+  const keep = (constraint: ConstraintConfiguration): void => {
+    const key = JSON.stringify({ ...constraint, id: null });
+    const equal = kept.get(key);
+    if (!equal) return void kept.set(key, constraint);
+    if (equal.id !== constraint.id) decide(conversion, constraint.id, repeats(equal));
+    if (equal.kind === 'order' || Math.abs(equal.score) >= INFINITY || hasScoreAttribute(equal)) return;
+    // The sum can equal a third constraint.
+    kept.delete(key);
+    keep({ ...equal, score: Math.max(-INFINITY, Math.min(INFINITY, 2 * equal.score)) });
+  };
+  for (const constraint of constraints) keep(constraint);
+  return [...kept.values()];
 }
 
-const sumOf = (one: number, other: number): number => {
-  if (Math.min(one, other) <= -INFINITY) return -INFINITY;
-  return Math.max(-INFINITY, Math.min(INFINITY, one + other));
-};
+const hasScoreAttribute = (constraint: ConstraintConfiguration): boolean =>
+  constraint.kind === 'location' && constraint.scoreAttribute !== null;
 
-function subjectOf(constraint: ConstraintConfiguration): string {
-  const { id: _, ...rest } = constraint;
-  if (constraint.kind === 'location') {
-    const { resource, role, nodes, scoreAttribute, discovery } = constraint;
-    const written = typeof nodes === 'string' ? nodes : conditionText(nodes);
-    return JSON.stringify([resource, role, written, scoreAttribute, discovery]);
-  }
-  if (constraint.kind !== 'colocation') return JSON.stringify(rest);
-  const { dependent, dependentRole, primary, primaryRole } = constraint;
-  return JSON.stringify(
-    [
-      [dependent, dependentRole],
-      [primary, primaryRole],
-    ]
-      .map((end) => JSON.stringify(end))
-      .sort(),
-  );
-}
+const repeats = (equal: ConstraintConfiguration): Judgement =>
+  hasScoreAttribute(equal)
+    ? toDecide(`the constraint is omitted because it repeats ${equal.id}, so the attribute's score counts only once`)
+    : changed(`the constraint is merged into ${equal.id}, which it repeats`);

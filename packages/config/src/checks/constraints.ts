@@ -1,4 +1,4 @@
-/** Validates constraints: their references must exist, and they must not repeat or contradict each other. */
+/** Validates constraints: their references must exist, and no two of them may be equal. */
 import { nearestWord, t } from '@nyx/foundation';
 import type { Condition } from '@nyx/scheduler';
 import type { Path } from '../document/places.ts';
@@ -15,22 +15,24 @@ import { checkOrderLoops } from './order-loops.ts';
 
 type PartialConstraint = NonNullable<NonNullable<PartialDocument['constraints']>[number]>;
 type PartialLocation = Extract<PartialConstraint, { readonly locate?: unknown }>;
+type PartialColocation = Extract<PartialConstraint, { readonly colocate?: unknown } | { readonly separate?: unknown }>;
+type PartialOrder = Extract<PartialConstraint, { readonly order?: unknown }>;
 
 /** State shared by the constraint checks. */
 interface ConstraintChecks {
   readonly context: CheckContext;
   readonly resources: ReadonlySet<string>;
-  /** The path of each constraint seen so far, keyed by what it constrains. Used to detect duplicates. */
-  readonly subjects: Map<string, Path>;
+  /** The path of each constraint seen so far, keyed by its meaning, with the defaults filled in. */
+  readonly seen: Map<string, Path>;
 }
 
 export function checkConstraints(context: CheckContext): void {
   const { document } = context;
-  const checks: ConstraintChecks = { context, resources: new Set(resourceIds(document)), subjects: new Map() };
+  const checks: ConstraintChecks = { context, resources: new Set(resourceIds(document)), seen: new Map() };
   if (!checkPairs(context)) return;
   for (const [index, constraint] of readItems(document.constraints)) {
     const path = ['constraints', index];
-    if ('order' in constraint) checkStages(checks, path, constraint.order ?? []);
+    if ('order' in constraint) checkStages(checks, path, constraint);
     else if ('colocate' in constraint)
       checkEach(checks, [...path, 'colocate'], constraint.colocate, 'with', constraint);
     else if ('separate' in constraint)
@@ -94,8 +96,8 @@ function checkLocation(checks: ConstraintChecks, path: Path, constraint: Partial
     if (key === 'avoid' && constraint['score-attribute'] === undefined)
       checkLastResort(context, path, text, constraint);
     if (constraint.discovery === 'never') checkMigration(context, path, text, constraint);
-    const subject = ['location', instancesNamed(text), written, constraint['score-attribute']];
-    checkOnce(checks, path, JSON.stringify(subject), t`the same resource and nodes`);
+    const { score = PREFERENCE_SCORE, discovery = 'always' } = constraint;
+    checkOnce(checks, path, [key, instancesNamed(text), nodes, score, constraint['score-attribute'], discovery]);
   }
 }
 
@@ -210,7 +212,7 @@ function checkEach(
   path: Path,
   written: string | readonly (string | undefined)[] | undefined,
   key: 'with' | 'from',
-  constraint: { readonly with?: string | undefined; readonly from?: string | undefined },
+  constraint: PartialColocation & { readonly with?: string | undefined; readonly from?: string | undefined },
 ): void {
   const whole = path.slice(0, -1);
   const primary = named(constraint[key]);
@@ -219,12 +221,13 @@ function checkEach(
     const dependent = named(subject.text);
     if (!isKnown(checks, subject.path, dependent) || !isOtherKnown || !dependent || !primary) continue;
     if (reportWithin(checks.context, [...whole, key], dependent.resource, primary.resource)) continue;
-    const both = [subject.text, constraint[key] ?? ''].map((text) => JSON.stringify(instancesNamed(text)));
-    checkOnce(checks, whole, JSON.stringify(['colocation', ...both.sort()]), t`the same two resources`);
+    const both = [subject.text, constraint[key] ?? ''].map(instancesNamed);
+    checkOnce(checks, whole, [key, ...both, constraint.score ?? 'must', constraint.by, constraint.influence]);
   }
 }
 
-function checkStages(checks: ConstraintChecks, path: Path, order: Parameters<typeof stagesOf>[0]): void {
+function checkStages(checks: ConstraintChecks, path: Path, constraint: PartialOrder): void {
+  const { order = [], kind = 'mandatory', symmetrical = kind !== 'serialize' } = constraint;
   const stages = stagesOf(order);
   let before: readonly string[] = [];
   for (const [index, { steps, isOneEnough }] of stages.entries()) {
@@ -239,7 +242,7 @@ function checkStages(checks: ConstraintChecks, path: Path, order: Parameters<typ
     before = known;
   }
   const subject = stages.map(({ steps, isOneEnough }) => [isOneEnough, ...steps.map(orderedStep)]);
-  checkOnce(checks, path, JSON.stringify(['order', subject]), t`the same steps`);
+  checkOnce(checks, path, ['order', subject, kind, symmetrical]);
 }
 
 /** Checks that all alternatives under `any` in an order constraint have the same action. */
@@ -296,16 +299,17 @@ function checkDirection({ places, problems }: CheckContext, path: Path): boolean
   return false;
 }
 
-/** Reports a second constraint on the same subject, which would repeat or contradict the first. */
-function checkOnce({ context, subjects }: ConstraintChecks, path: Path, subject: string, what: string): void {
-  const other = subjects.get(subject);
+/** Reports a constraint that equals an earlier one. Any others apply together, such as a ban of a preferred node. */
+function checkOnce({ context, seen }: ConstraintChecks, path: Path, meaning: readonly unknown[]): void {
+  const key = JSON.stringify(meaning);
+  const other = seen.get(key);
   if (other === undefined) {
-    subjects.set(subject, path);
+    seen.set(key, path);
     return;
   }
   context.problems.report(context.places.value(path), {
     code: 'NYX_CONFIG_DUPLICATE_CONSTRAINT',
-    message: t`${pathName(path)} and ${pathName(other)} (${lineOf(context, context.places.value(other))}) apply to ${what}`,
+    message: t`${pathName(path)} repeats ${pathName(other)} (${lineOf(context, context.places.value(other))})`,
     remedy: t`Keep only one of the two constraints.`,
   });
 }

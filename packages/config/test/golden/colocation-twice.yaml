@@ -1,4 +1,4 @@
-# Two resources are both colocated and separated.
+# A colocation is repeated with its default score.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [10.0.1.1, 10.77.1.1] }
@@ -13,4 +13,4 @@ resources:
   report: { agent: ocf:heartbeat:nginx }
 constraints:
   - { colocate: report, with: nyx-service }
-  - { separate: nyx-service, from: report, score: 10 }
+  - { colocate: report, with: nyx-service, score: must }

@@ -1,4 +1,4 @@
-# Two constraints contradict each other.
+# A location constraint is repeated with its default score.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [10.0.1.1, 10.77.1.1] }
@@ -12,4 +12,4 @@ resources:
       res_nginx: { agent: ocf:heartbeat:nginx }
 constraints:
   - { locate: nyx-service, prefer: nyx-primary }
-  - { locate: nyx-service, avoid: nyx-primary, score: must }
+  - { locate: nyx-service, prefer: nyx-primary, score: 50 }

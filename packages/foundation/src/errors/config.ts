@@ -172,7 +172,7 @@ export const CONFIG_ERRORS = {
     remedy: 'Remove one of the order constraints in the cycle, or make it optional.',
   },
   NYX_CONFIG_DUPLICATE_CONSTRAINT: {
-    meaning: 'Two constraints apply to the same resource and the same node.',
+    meaning: 'Two constraints are equal.',
     remedy: 'Keep only one of the two constraints.',
   },
   NYX_CONFIG_NOT_YET: {

@@ -1,4 +1,5 @@
 /** Tests that a configuration change is applied on all members or on none. */
+import { applyEntryChange } from '@nyx/config/editing';
 import { documentRevisions, reportingOf } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { document } from './documents.ts';
@@ -240,4 +241,20 @@ it('a committed configuration with an unsafe `requires` runs the service and sho
   const scene = Scene.started({ document: document('defaults: { requires: nothing }\n') });
   scene.expectService('node-1');
   expect(scene.warnings('node-2')).toEqual(['NYX_CONFIG_UNSAFE_REQUIRES']);
+});
+
+it.each(['100', 'must'])('a ban outweighs a preference of %s, which applies again after the ban', (score) => {
+  let text = document(
+    `constraints: [{ locate: service, prefer: node-1, score: ${score} }]\ndefaults: { stickiness: 1 }\n`,
+  );
+  const scene = Scene.started({ document: text });
+  for (const [verb, node] of [
+    ['add', 'node-2'],
+    ['remove', 'node-1'],
+  ] as const) {
+    text = applyEntryChange(text, { noun: 'constraint', [verb]: 'locate service avoid node-1 score must' });
+    expect(scene.ask('node-1', { type: 'configure', document: text, origin: 'test' }).refusal).toBeUndefined();
+    scene.settle();
+    scene.expectService(node);
+  }
 });
