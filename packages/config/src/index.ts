@@ -76,6 +76,7 @@ export {
   statementsIn,
   withKeyword,
 } from './model/drbd-conf.ts';
+export { drbdConstraintsToAdd, drbdConstraintsToWrite, untiedDrbdUsers } from './model/drbd-users.ts';
 export {
   conditionalSettings,
   managesSomething,

@@ -9,6 +9,7 @@ import { agentUses, checkAgents } from './checks/agents.ts';
 import { checkAlerts, checkClients } from './checks/alerts.ts';
 import type { CheckContext } from './checks/check-context.ts';
 import { checkConstraints } from './checks/constraints.ts';
+import { checkDrbdUsers } from './checks/drbd-users.ts';
 import { checkDeviceDefects, checkFencing, checkUnfencedData } from './checks/fencing.ts';
 import { checkFloatingAddresses } from './checks/floating-addresses.ts';
 import { checkHostFiles, secretUses } from './checks/host-files.ts';
@@ -66,8 +67,8 @@ export function readConfiguration(
 /**
  * Like {@link readConfiguration}, for a configuration that is about to be applied or to create a cluster. It also
  * reports unsafe fence devices, unsafe `requires` values, invalid floating addresses, probes that would fail, unknown
- * time zones, redacted values and data without fencing. A committed configuration is never read this way, because a
- * cluster must keep a configuration that an earlier release accepted.
+ * time zones, redacted values, data without fencing and DRBD users without constraints. A committed configuration is
+ * never read this way, because a cluster must keep a configuration that an earlier release accepted.
  */
 export function readNewConfiguration(
   document: string | Uint8Array,
@@ -78,6 +79,7 @@ export function readNewConfiguration(
     checkPlaceholders,
     checkDeviceDefects,
     ...CHECKS,
+    checkDrbdUsers,
     checkFloatingAddresses,
     checkProbeDaemons,
     checkRequirements,

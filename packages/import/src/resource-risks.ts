@@ -1,5 +1,12 @@
 /** Finds the settings of resources that the import keeps, although they can prevent a failover or cause an outage. */
-import { type ClusterConfiguration, type PlacedPrimitive, placedPrimitives } from '@nyx/config';
+import {
+  type ClusterConfiguration,
+  drbdConstraintsToAdd,
+  drbdConstraintsToWrite,
+  type PlacedPrimitive,
+  placedPrimitives,
+  untiedDrbdUsers,
+} from '@nyx/config';
 import { listedInFull, marked } from '@nyx/foundation';
 import { type ClusterModel, isLeftByMove } from '@nyx/scheduler';
 import { flagOf } from './convert-resources.ts';
@@ -89,11 +96,19 @@ export const resourceRisks = (
   configuration: ClusterConfiguration,
   isBeside: boolean,
 ): readonly Risk[] => [
+  ...drbdUserRisks(configuration, isBeside),
   ...unmonitoredResources(configuration, isBeside),
   ...leftoverMoves(model, isBeside),
   ...unmonitoredPromotions(configuration),
   ...RECIPE_WARNINGS.flatMap((warning) => recipeRisks(configuration, warning)),
 ];
+
+const drbdUserRisks = (configuration: ClusterConfiguration, isBeside: boolean): readonly Risk[] =>
+  untiedDrbdUsers(configuration).map((user) => ({
+    kind: 'drbd-constraints',
+    message: `${user.problem}.`,
+    remedy: isBeside ? `Wait for the handover. ${drbdConstraintsToAdd(user)}` : drbdConstraintsToWrite(user),
+  }));
 
 function leftoverMoves({ constraints }: ClusterModel, isBeside: boolean): readonly Risk[] {
   const ids = constraints.locations.map(({ id }) => id).filter(isLeftByMove);

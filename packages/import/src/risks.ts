@@ -15,6 +15,7 @@ export interface Risk {
     | 'unfenced'
     | 'loopback-link'
     | 'dead-link'
+    | 'drbd-constraints'
     | 'drbd-policy'
     | 'drbd-unsupported'
     | 'leftover-move'

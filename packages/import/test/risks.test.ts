@@ -109,6 +109,16 @@ it.each([
   expect(risks.some(({ kind, message }) => kind === 'unmonitored' && message.includes('app'))).toBe(isNamed);
 });
 
+it.each([
+  [false, '`{ colocate: files, with: promoted disk }` and `{ order: [promote disk, files] }`'],
+  [true, 'nyxctl constraint add order promote disk then files'],
+])('a user of a DRBD device without constraints is named (beside: %s)', (beside, remedy) => {
+  const resources = DRBD + primitive('files', 'ocf:heartbeat:Filesystem', { device: '/dev/drbd0' });
+  expect(imported({ resources, beside }).risks.find(({ kind }) => kind === 'drbd-constraints')?.remedy).toContain(
+    remedy,
+  );
+});
+
 it('a monitor without a role leaves the promoted role unmonitored', () => {
   expect(imported({ resources: DRBD.replace('role="Master"', '') }).risks.at(-1)?.kind).toBe('unmonitored-promotion');
 });

@@ -1,6 +1,14 @@
 /** The problems of the verdict that have a code: those that the nodes report, and those that follow from the state. */
 
-import { deviceDefects, devicesFor, unfencingDevices, unsafeRequirements, withoutNumber } from '@nyx/config';
+import {
+  deviceDefects,
+  devicesFor,
+  drbdConstraintsToAdd,
+  unfencingDevices,
+  unsafeRequirements,
+  untiedDrbdUsers,
+  withoutNumber,
+} from '@nyx/config';
 import type { ResourceStatus, Warning } from '@nyx/contract';
 import { type DetailedWarning, nextStepOf, type StepDraft } from '@nyx/contract/problems';
 import { joinSentences, listed, listedInFull, t, translated } from '@nyx/foundation';
@@ -47,6 +55,7 @@ export function warningsOf(input: StatusInput, resources: readonly ResourceStatu
     ...revokedUseWarnings(input),
     ...divergenceWarnings(input),
     ...requirementWarnings(input),
+    ...drbdUserWarnings(input),
     ...replicaWarnings(input),
     ...handlerWarnings(input),
     ...activityWarnings(input, resources),
@@ -344,6 +353,12 @@ const requirementWarnings = ({ configuration }: StatusInput): Warning[] =>
       problem,
       t`Nyx ignores the value and waits for fencing. To remove it, run: [[nyxctl config edit]]`,
     ),
+  );
+
+/** An observer's constraints are Pacemaker's, and the import has warned of them. */
+const drbdUserWarnings = ({ configuration }: StatusInput): Warning[] =>
+  (configuration && !configuration.observing ? untiedDrbdUsers(configuration) : []).map((user) =>
+    warning('NYX_CONFIG_DRBD_CONSTRAINTS', user.problem, drbdConstraintsToAdd(user)),
   );
 
 /** A node that can launch no agent at all has one warning as an unfit node. */

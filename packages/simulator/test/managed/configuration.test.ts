@@ -2,7 +2,8 @@
 import { applyEntryChange } from '@nyx/config/editing';
 import { documentRevisions, reportingOf } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
-import { document } from './documents.ts';
+import { DATA } from '../../src/managed/world/documents.ts';
+import { document, GROUP } from './documents.ts';
 import { codedProblems, Scene } from './scene.ts';
 
 describe('the configuration', () => {
@@ -257,4 +258,24 @@ it.each(['100', 'must'])('a ban outweighs a preference of %s, which applies agai
     scene.settle();
     scene.expectService(node);
   }
+});
+
+it('the status warns of a DRBD user without constraints, until its commands have been run', () => {
+  let text = document('', 2, { resources: [...GROUP, DATA] })
+    .replace(/^constraints:\n( +-.*\n)+/m, '')
+    .replace('Filesystem"', '$&, parameters: { device: /dev/drbd0 }');
+  // Without the constraints, the service breaks the order that the checkers expect.
+  const scene = Scene.started({ document: text, isUnjudged: true });
+  const advised = () =>
+    scene
+      .core('node-2')
+      .status()
+      .verdict.problems.filter(({ code }) => code === 'NYX_CONFIG_DRBD_CONSTRAINTS')
+      .flatMap(({ nextStep }) => nextStep?.text.match(/(?<=nyxctl constraint add ).*?(?= Add |$)/gm) ?? []);
+  const constraints = advised();
+  expect(constraints).toEqual(['colocate service with promoted data', 'order promote data then service']);
+  for (const add of constraints) text = applyEntryChange(text, { noun: 'constraint', add });
+  scene.ask('node-1', { type: 'configure', document: text, origin: 'test' });
+  scene.settle();
+  expect(advised()).toEqual([]);
 });
