@@ -118,7 +118,7 @@ export { unsafeRequirements, weakRequirementOf, withHonoredRequirements } from '
 export { allowsRetry } from './model/retry-defaults.ts';
 export * from './model/ring-timing.ts';
 export type { ServiceDefinition } from './model/service-layout.ts';
-export { isSupporting, serviceLayout, topLevelOf } from './model/service-layout.ts';
+export { isSupporting, partsOfUsers, serviceLayout, topLevelOf } from './model/service-layout.ts';
 export { stoppingBefore } from './model/stop-order.ts';
 export * from './model/unsupported-drbd.ts';
 export type { WitnessConfiguration, WitnessLocation } from './model/witness-settings.ts';

@@ -45,6 +45,13 @@ export const serviceLayout = memoized(buildLayout);
 export const isSupporting = (configuration: ClusterConfiguration, id: string): boolean =>
   serviceLayout(configuration).usersOf.get(id)?.includes(id) === false;
 
+/** Returns the parts of each service that has one of these top-level resources as a part. */
+export function partsOfUsers(configuration: ClusterConfiguration, tops: readonly string[]): readonly string[] {
+  const { services, usersOf } = serviceLayout(configuration);
+  const users = new Set(tops.flatMap((top) => usersOf.get(top) ?? []));
+  return services.flatMap(({ id, parts }) => (users.has(id) ? parts : []));
+}
+
 function buildLayout(configuration: ClusterConfiguration): ServiceLayout {
   const all = placedPrimitives(configuration);
   const members = Map.groupBy(all, topLevelOf);

@@ -96,7 +96,7 @@ function submit(basis: DryRunBasis, context: ApplyContext, command: ClusterComma
   return context.consequences.find((each) => each.type === 'refused')?.refusal ?? null;
 }
 
-/** Adds to the refusal of a move why its destination, or else each other node, does not get the resource. */
+/** Adds to the refusal of a move the root cause that keeps the resource off its destination, or else off each other node. */
 function withPlacementReason(
   refusal: Refusal,
   command: ClusterCommand,
@@ -109,8 +109,10 @@ function withPlacementReason(
   const role = placed?.clone?.promotion ? 'Promoted' : null;
   const nodes = command.node ? [command.node] : model.nodes.map(({ name }) => name);
   const reasons = nodes.flatMap((node) => {
-    const answer = whyNot(model, command.resource, node, role);
-    return answer.assigned && !command.node ? [] : (answer.reasons[0]?.sentence ?? []);
+    const { assigned, reasons: chain } = whyNot(model, command.resource, node, role);
+    // Each reason is followed by its causes. The first one is often a correct colocation, which must not be removed.
+    const root = chain.find(({ depth }, index) => depth >= (chain[index + 1]?.depth ?? 0));
+    return assigned && !command.node ? [] : (root?.sentence ?? []);
   });
   return { ...refusal, message: joinClauses([refusal.message, ...new Set(reasons)]) };
 }

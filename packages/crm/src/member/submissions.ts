@@ -3,22 +3,19 @@
  * tracked until its outcome is decided in the agreed order.
  */
 
-import { primitiveOf } from '@nyx/config';
 import type { ClusterCommand, CommandAcceptance, HealthProblem } from '@nyx/contract';
 import { listed, t } from '@nyx/foundation';
-import { applyPlan, type ClusterModel, type Schedule } from '@nyx/scheduler';
+import type { Schedule } from '@nyx/scheduler';
 import type { Effects } from '../effects.ts';
 import { planWithFutureScores } from '../health/future-scores.ts';
 import { arbitrationObstacle } from '../health/readiness.ts';
 import { takeoverGap } from '../health/takeover.ts';
 import { acknowledgmentRefusal } from '../replicated/apply/commands/acknowledgments.ts';
 import { namedNodes } from '../replicated/apply/commands/changes.ts';
-import { decideMove, peerRestartRefusal } from '../replicated/apply/commands/requests.ts';
+import { peerRestartRefusal } from '../replicated/apply/commands/requests.ts';
 import type { Consequence, ConsequenceOf, Environment } from '../replicated/apply/context.ts';
 import { commandLevel, featureLevelRefusal } from '../replicated/apply/feature-level.ts';
-import { primitivesNamed } from '../replicated/apply/names.ts';
 import { isMember } from '../replicated/machines/node-machine.ts';
-import { activityIn, activityOf } from '../replicated/model/activity.ts';
 import { guarded } from '../replicated/reporting/guard.ts';
 import { commitRefusal, type Partition, wouldHaveQuorum } from '../replicated/rules/authority.ts';
 import { isDurable } from '../replicated/rules/durability.ts';
@@ -36,9 +33,10 @@ import type { Refusal } from '../reporting/refusals.ts';
 import { isUncertainGap } from '../reporting/service-events.ts';
 import { joinWithCommas } from '../reporting/template.ts';
 import { avoidingNodes } from '../scheduling/avoided-nodes.ts';
-import { clusterModel, wallClock } from '../scheduling/cluster-model.ts';
+import { clusterModel } from '../scheduling/cluster-model.ts';
 import { type EndedResources, endedResources } from '../scheduling/ended-resources.ts';
-import { targetRefusal, unfitRefusal } from './unfit-refusals.ts';
+import { moveRefusal } from './move-refusal.ts';
+import { unfitRefusal } from './unfit-refusals.ts';
 
 export interface SubmissionView extends Partition {
   readonly epochMs: number;
@@ -93,73 +91,6 @@ export function refusalBeforeSending(view: SubmissionView, command: ClusterComma
   if (command.type === 'test-failover') return failoverTestRefusal(configured, command.node);
   if (command.type === 'measure-fencing') return measurementRefusal(configured, self, command.node);
   return null;
-}
-
-/** Refuses a move that would stop the resource, miss the named node, or be reverted immediately. */
-function moveRefusal(view: ConfiguredView, resource: string, to: string | null): Refusal | null {
-  const { configuration, epochMs } = view;
-  const assumed = { ...view.state, transition: { ...view.state.transition } };
-  const context = { state: assumed, configuration, writer: wallClock(configuration, epochMs) };
-  const command = { resource, node: to };
-  const outcome = decideMove(context, command);
-  // These refusals are reported when the command is delivered.
-  if ('code' in outcome && !mayBeLeaving(view, resource, to)) return null;
-  if (!('code' in outcome)) outcome.then();
-  const model = clusterModel({ ...view, state: assumed });
-  // Only the plan for the move shows that an instance is pinned or blocked, so the replicas cannot refuse it.
-  const planned = decideMove(context, command, activityIn(model, configuration));
-  if ('code' in planned && !('code' in outcome)) return planned;
-  const plan = view.schedule(model);
-  const [placed] = primitivesNamed(configuration, resource);
-  const isPromotable = placed?.clone?.promotion != null;
-  const assignedNodesIn = ({ assignment }: Schedule): readonly string[] =>
-    assignment.resources
-      .filter((each) => primitiveOf(configuration, each.resource) === placed)
-      .flatMap(({ nextNode, nextRole }) => (isPromotable && nextRole !== 'Promoted' ? [] : (nextNode ?? [])));
-  const assignedNodes = assignedNodesIn(plan);
-  const [unfit] = to === null ? assignedNodes.flatMap((node) => targetRefusal(view.state, node) ?? []) : [];
-  if (unfit) return unfit;
-  const code = 'NYX_CLUSTER_MOVE_REFUSED';
-  const remedy = t`To see the details, run: [[nyxctl why ${to === null ? resource : `${resource} ${to}${isPromotable ? ' --role promoted' : ''}`}]]`;
-  if (to === null && assignedNodes.length === 0)
-    return {
-      code,
-      message: isPromotable
-        ? t`cannot move ${resource}: no other node can promote it`
-        : t`cannot move ${resource}: no other node can run it`,
-      remedy,
-    };
-  if (to !== null && !assignedNodes.includes(to)) return { code, message: t`cannot move ${resource} to ${to}`, remedy };
-  const later = planAfterMove(view, model, plan);
-  const [elsewhere] = later === null ? [] : assignedNodesIn(later).filter((node) => !assignedNodes.includes(node));
-  if (elsewhere === undefined) return null;
-  return {
-    code,
-    message: t`${resource} would not stay on ${listed(assignedNodes)}: its preference for ${elsewhere} outweighs its stickiness, so it would move there immediately`,
-    remedy: t`Raise its stickiness, or lower its preference for ${elsewhere}. To see the scores, run: [[nyxctl why ${resource} --scores]]`,
-  };
-}
-
-/** Whether the resource is on the node while work is in progress. A move there must not succeed if it is on its way out. */
-function mayBeLeaving(
-  { state, configuration, epochMs }: ConfiguredView,
-  resource: string,
-  node: string | null,
-): boolean {
-  const [placed] = primitivesNamed(configuration, resource);
-  if (!placed || node === null || state.settled || !isNodeOnline(state, node)) return false;
-  const activity = activityOf(state, configuration, wallClock(configuration, epochMs)).get(placed.primitive.id);
-  return (placed.clone?.promotion ? activity?.promotedOn : activity?.activeOn)?.includes(node) ?? false;
-}
-
-/**
- * Predicts the plan that follows the move. Returns `null` if other work is in progress, or if the move includes a
- * promotion, after which agents set different scores.
- */
-function planAfterMove(view: ConfiguredView, model: ClusterModel, plan: Schedule): Schedule | null {
-  if (!view.state.settled || plan.graph.actions.some(({ kind }) => kind === 'promote')) return null;
-  const { constraints } = clusterModel(view);
-  return view.schedule({ ...applyPlan(model, plan).model, constraints });
 }
 
 /** Unlike a node in standby, a node that leaves also removes its vote. */

@@ -9,7 +9,7 @@
  * | `over`     | The fallback has been made or missed. Only clearing the failures allows another one.                  |
  */
 
-import { type ClusterConfiguration, primitiveOf, serviceLayout, topLevelOf } from '@nyx/config';
+import { type ClusterConfiguration, partsOfUsers, primitiveOf, topLevelOf } from '@nyx/config';
 import type { OperationRecord } from '@nyx/scheduler';
 import { isHardError } from '@nyx/scheduler/replay';
 import type { Report } from '../messages/messages.ts';
@@ -20,13 +20,8 @@ import { isBanned } from './waivers.ts';
 
 /** Returns the top-level resources that a fallback of the resource may move: its services, and those that share a part. */
 export function reachOfFallback(configuration: ClusterConfiguration, resource: string): ReadonlySet<string> {
-  const { services, usersOf } = serviceLayout(configuration);
-  const partsOfUsers = (tops: readonly string[]): readonly string[] => {
-    const users = new Set(tops.flatMap((top) => usersOf.get(top) ?? []));
-    return services.flatMap(({ id, parts }) => (users.has(id) ? parts : []));
-  };
   const placed = primitiveOf(configuration, resource);
-  return new Set(partsOfUsers(partsOfUsers(placed ? [topLevelOf(placed)] : [])));
+  return new Set(partsOfUsers(configuration, partsOfUsers(configuration, placed ? [topLevelOf(placed)] : [])));
 }
 
 /** Whether the operation gives up a role, so that its failure would normally get the node fenced. */

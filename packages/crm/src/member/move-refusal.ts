@@ -1,0 +1,181 @@
+/** Refuses a move that would miss its destination, leave a part of its service stopped, or be undone at once. */
+
+import { type PlacedPrimitive, partsOfUsers, primitiveOf, serviceLayout, topLevelOf, withoutNumber } from '@nyx/config';
+import { joinSentences, listed, t } from '@nyx/foundation';
+import { applyPlan, type ClusterModel, parseScore, type Schedule } from '@nyx/scheduler';
+import { GENERATED, INFINITY } from '@nyx/scheduler/replay';
+import { planWithFutureScores } from '../health/future-scores.ts';
+import { decideMove } from '../replicated/apply/commands/requests.ts';
+import { primitivesNamed } from '../replicated/apply/names.ts';
+import { activityIn, activityOf } from '../replicated/model/activity.ts';
+import { type ConfiguredState, isNodeOnline, onlineNames } from '../replicated/state/cluster-state.ts';
+import type { Refusal } from '../reporting/refusals.ts';
+import { clusterModel, wallClock } from '../scheduling/cluster-model.ts';
+import { endedResources } from '../scheduling/ended-resources.ts';
+import { targetRefusal } from './unfit-refusals.ts';
+
+type View = ConfiguredState &
+  Parameters<typeof clusterModel>[0] & { readonly schedule: (model: ClusterModel) => Schedule };
+
+interface Move {
+  /** As the operator has named it. */
+  readonly resource: string;
+  /** Its first primitive. */
+  readonly placed: PlacedPrimitive;
+  readonly to: string | null;
+}
+
+/** Returns `null` if the move can be sent. Refusals that need no plan are left to its delivery. */
+export function moveRefusal(view: View, resource: string, to: string | null): Refusal | null {
+  const { configuration, epochMs } = view;
+  const [placed] = primitivesNamed(configuration, resource);
+  if (!placed) return null;
+  const move = { resource, placed, to };
+  const assumed = { ...view.state, transition: { ...view.state.transition } };
+  const context = { state: assumed, configuration, writer: wallClock(configuration, epochMs) };
+  const command = { resource, node: to };
+  const outcome = decideMove(context, command);
+  if ('code' in outcome && !mayBeLeaving(view, move)) return null;
+  if (!('code' in outcome)) outcome.then();
+  const model = clusterModel({ ...view, state: assumed });
+  // Only the plan for the move shows that an instance is pinned or blocked, so the replicas cannot refuse it.
+  const planned = decideMove(context, command, activityIn(model, configuration));
+  if ('code' in planned && !('code' in outcome)) return planned;
+  const plan = view.schedule(model);
+  const [unfit] =
+    to === null ? placesIn(view, move, plan).flatMap((node) => targetRefusal(view.state, node) ?? []) : [];
+  if (unfit) return unfit;
+  const refusal =
+    missRefusal(view, move, plan) ?? stopRefusal(view, move, model, plan) ?? returnRefusal(view, move, model, plan);
+  if (!refusal) return null;
+  const from = assumed.transition.moves.find(
+    (each) => 'resource' in outcome && each.resource === outcome.resource,
+  )?.from;
+  const remedy = joinSentences([...(from ? alternatives(view, move, from) : []), refusal.remedy]);
+  return { code: 'NYX_CLUSTER_MOVE_REFUSED', message: refusal.message, remedy };
+}
+
+type Obstacle = Required<Omit<Refusal, 'code'>>;
+
+const isPromotable = ({ placed }: Move): boolean => placed.clone?.promotion != null;
+
+/** Returns the nodes on which the plan runs the resource, or promotes it if it is promotable. */
+const placesIn = ({ configuration }: View, move: Move, { assignment }: Schedule): readonly string[] =>
+  assignment.resources
+    .filter((each) => primitiveOf(configuration, each.resource) === move.placed)
+    .flatMap(({ nextNode, nextRole }) => (isPromotable(move) && nextRole !== 'Promoted' ? [] : (nextNode ?? [])));
+
+/** Whether the resource is on the node while work is in progress. A move there must not succeed if it is on its way out. */
+function mayBeLeaving({ state, configuration, epochMs }: View, move: Move): boolean {
+  if (move.to === null || state.settled || !isNodeOnline(state, move.to)) return false;
+  const activity = activityOf(state, configuration, wallClock(configuration, epochMs)).get(move.placed.primitive.id);
+  return (isPromotable(move) ? activity?.promotedOn : activity?.activeOn)?.includes(move.to) ?? false;
+}
+
+function detailsOf(move: Move): string {
+  const { resource, to } = move;
+  const subject = to === null ? resource : `${resource} ${to}${isPromotable(move) ? ' --role promoted' : ''}`;
+  return t`To see the details, run: [[nyxctl why ${subject}]]`;
+}
+
+function missRefusal(view: View, move: Move, plan: Schedule): Obstacle | null {
+  const { resource, to } = move;
+  const places = placesIn(view, move, plan);
+  if (to === null ? places.length > 0 : places.includes(to)) return null;
+  const remedy = detailsOf(move);
+  if (to !== null) return { message: t`cannot move ${resource} to ${to}`, remedy };
+  return isPromotable(move)
+    ? { message: t`cannot move ${resource}: no other node can promote it`, remedy }
+    : { message: t`cannot move ${resource}: no other node can run it`, remedy };
+}
+
+/** Returns the primitives that run or are promoted now, and on no node after the plan. */
+function endedBy({ state, configuration }: View, plan: Schedule): readonly string[] {
+  const { stopped, demoted } = endedResources(plan, plan, new Set(onlineNames(state)), configuration);
+  return [...stopped, ...demoted];
+}
+
+function stopRefusal(view: View, move: Move, model: ClusterModel, plan: Schedule): Obstacle | null {
+  const parts = partsAtStake(view, move);
+  const criticalIn = (each: Schedule): readonly string[] =>
+    endedBy(view, each).filter((id) => {
+      const placed = primitiveOf(view.configuration, id);
+      return placed?.meta.critical && parts.has(topLevelOf(placed));
+    });
+  if (criticalIn(plan).length === 0) return null;
+  // A database on the moved volume gets its promotion score only once it runs on the destination.
+  const hopeful = planWithFutureScores(view.configuration, model, plan, view.schedule)?.plan ?? plan;
+  const endedAnyway = endedBy(view, view.schedule(clusterModel(view)));
+  const ended = criticalIn(hopeful).filter((id) => !endedAnyway.includes(id));
+  if (ended.length === 0) return null;
+  const [first] = placesIn(view, move, plan);
+  return {
+    message: t`cannot move ${move.resource}: ${listed(ended)} would have no node to run on`,
+    remedy: detailsOf({ ...move, to: move.to ?? first ?? null }),
+  };
+}
+
+/** Returns the top-level resources of the moved services, and of those that share a part with them, such as a volume. */
+function partsAtStake({ configuration }: View, { placed }: Move): ReadonlySet<string> {
+  const own = partsOfUsers(configuration, [topLevelOf(placed)]);
+  // A clone without roles serves on every node, so it does not tie its users together.
+  const moving = own.filter((top) => {
+    const clone = serviceLayout(configuration).members.get(top)?.[0]?.clone;
+    return !clone || clone.promotion !== null;
+  });
+  return new Set([...own, ...partsOfUsers(configuration, moving)]);
+}
+
+/** The plan that follows the move is unknown while other work is in progress. */
+function returnRefusal(view: View, move: Move, model: ClusterModel, plan: Schedule): Obstacle | null {
+  if (!view.state.settled) return null;
+  const { constraints } = clusterModel(view);
+  const later = view.schedule(withEqualScores({ ...applyPlan(model, plan).model, constraints }, plan));
+  const places = placesIn(view, move, plan);
+  const elsewhere = placesIn(view, move, later).find((node) => !places.includes(node));
+  if (elsewhere === undefined) return null;
+  const { resource } = move;
+  return {
+    message: t`${resource} would not stay on ${listed(places)}: its preference for ${elsewhere} outweighs its stickiness, so it would move there immediately`,
+    remedy: t`Raise its stickiness, or lower its preference for ${elsewhere}. To see the scores, run: [[nyxctl why ${resource} --scores]]`,
+  };
+}
+
+/**
+ * Agents set new scores after a promotion, so the present ones say nothing about a return. For each resource that the
+ * plan promotes, this gives all nodes with a positive score the highest one.
+ */
+function withEqualScores(model: ClusterModel, plan: Schedule): ClusterModel {
+  const names = plan.graph.actions.flatMap(({ kind, recordedAs }) =>
+    kind === 'promote' && recordedAs !== null ? `master-${withoutNumber(recordedAs)}` : [],
+  );
+  const scoreOn = ({ attributes, transientAttributes }: ClusterModel['nodes'][number], name: string): number =>
+    parseScore(transientAttributes[name] ?? attributes[name] ?? '') ?? 0;
+  const highest = (name: string): string => String(Math.max(...model.nodes.map((node) => scoreOn(node, name))));
+  const nodes = model.nodes.map((node) => {
+    const scores = names.filter((name) => scoreOn(node, name) > 0).map((name) => [name, highest(name)]);
+    return { ...node, transientAttributes: { ...node.transientAttributes, ...Object.fromEntries(scores) } };
+  });
+  return { ...model, nodes };
+}
+
+/** Returns the advice for each other command that would move the resource as requested, and leave nothing stopped. */
+function alternatives(view: View, move: Move, from: string): readonly string[] {
+  const { resource } = move;
+  const model = clusterModel(view);
+  const works = (changed: ClusterModel): boolean => {
+    const plan = view.schedule(changed);
+    const isFit = placesIn(view, move, plan).every((node) => targetRefusal(view.state, node) === null);
+    return isFit && missRefusal(view, move, plan) === null && endedBy(view, plan).length === 0;
+  };
+  const ban = { ...GENERATED.ban(resource), resource, node: from, score: -INFINITY };
+  const banned = { ...model, constraints: { ...model.constraints, locations: [...model.constraints.locations, ban] } };
+  const nodes = model.nodes.map((node) => (node.name === from ? { ...node, standby: true } : node));
+  return [
+    // A ban of a promotable clone would also stop its replica, which an operator would not expect.
+    ...(!isPromotable(move) && works(banned)
+      ? [t`To keep ${resource} off ${from} until you unban it, run \`nyxctl ban ${resource} ${from}\`.`]
+      : []),
+    ...(works({ ...model, nodes }) ? [t`To move all resources off ${from}, run \`nyxctl standby ${from}\`.`] : []),
+  ];
+}

@@ -1,0 +1,112 @@
+/** Tests that a move which would interrupt a service in vain is refused with its cause, and with commands that work. */
+import { applyEntryChange } from '@nyx/config/editing';
+import { dryRunCommand, predictRefusal } from '@nyx/crm/core';
+import { describe, expect, it } from 'vitest';
+import { sharedEnvironment } from '../../src/managed/world/shared-environment.ts';
+import { document } from './documents.ts';
+import { Scene } from './scene.ts';
+
+const DUMMY = 'agent: ocf:heartbeat:Dummy';
+
+/** A site on a mounted volume, which runs on node-1. `mail` is colocated with nothing. */
+function started(constraints: readonly string[], edit = (text: string): string => text) {
+  const text = edit(
+    document().replace(
+      /^resources:[\s\S]*/m,
+      `resources:
+  data: { promotable: {}, primitive: { agent: ocf:heartbeat:Stateful } }
+  files: { ${DUMMY} }
+  site: { group: { address: { ${DUMMY} }, page: { ${DUMMY} } } }
+  mail: { ${DUMMY} }
+constraints:
+  - { colocate: files, with: promoted data }
+  - { order: [promote data, files, site] }
+  - { colocate: site, with: files }
+  - { locate: [site, mail], prefer: node-1, score: 2 }
+${constraints.map((each) => `  - { ${each} }\n`).join('')}defaults: { stickiness: 100 }
+`,
+    ),
+  );
+  const scene = Scene.started({ document: text });
+  expect(scene.placeOf('page')).toBe('node-1');
+  const basis = () => structuredClone(scene.core('node-1').dryRunBasis());
+  /** Expects that the move changes nothing, and returns the refusal as `nyxctl` gets it. */
+  const refused = (resource: string, node: string | null) => {
+    const command = { type: 'move', resource, node } as const;
+    const from = scene.log.length;
+    expect(scene.ask('node-1', command).refusal?.code).toBe('NYX_CLUSTER_MOVE_REFUSED');
+    scene.settle();
+    expect(scene.log.slice(from)).toEqual([]);
+    return predictRefusal(basis(), sharedEnvironment(), command) ?? expect.fail();
+  };
+  return { scene, text, basis, refused };
+}
+
+const banned = (resource: string): string => `locate: ${resource}, avoid: node-2, score: must`;
+const MOVES = ['site', 'files', 'data'].flatMap((resource) =>
+  [null, 'node-2'].map((node) => [resource, node] as const),
+);
+
+it.each([
+  ['page', [banned('page')]],
+  ['files', [banned('files')]],
+  ['mail', [banned('mail'), 'colocate: mail, with: files']],
+])('no move leaves %s stopped, and the refusal names its ban instead of a colocation', (resource, constraints) => {
+  const { refused } = started(constraints);
+  for (const move of MOVES) {
+    const { message, remedy } = refused(...move);
+    expect(message).toMatch(new RegExp(`^cannot move [^;]*; constraint 5 bans ${resource} from node-2$`));
+    expect(remedy).not.toMatch(/nyxctl (ban|standby)/);
+  }
+});
+
+it.each<[string, string, string[], string]>([
+  ['a member that is not critical', 'page', [banned('page')], 'critical: false,'],
+  [
+    'another service that yields',
+    'mail',
+    ['separate: mail, from: site, influence: false', 'locate: mail, avoid: node-1, score: must'],
+    '',
+  ],
+])('a move may stop %s, which its preview names', (_, stopped, constraints, setting) => {
+  const { scene, basis } = started(constraints, (text) => text.replace('page: {', `$& ${setting}`));
+  const command = { type: 'move', resource: 'site', node: null } as const;
+  const { consequences } = dryRunCommand(basis(), sharedEnvironment(), command, { by: 'test', reason: '' });
+  expect(consequences?.changes.map(({ sentence }) => sentence).join('\n')).toContain(`stop ${stopped} on`);
+  expect(scene.ask('node-1', command).refusal).toBeUndefined();
+  scene.settle();
+  expect([scene.placeOf('address'), scene.placeOf(stopped)]).toEqual(['node-2', null]);
+});
+
+describe.each(['5000', 'must'])('with a preference of %s for the present node', (score) => {
+  const PREFERENCE = [`locate: site, prefer: node-1, score: ${score}`];
+
+  it('every move is refused, and offers no ban of the volume', () => {
+    const { refused } = started(PREFERENCE);
+    for (const [resource, node] of MOVES) {
+      const { remedy = '' } = refused(resource, node);
+      expect(remedy).toContain('nyxctl standby node-1');
+      expect(remedy.includes(`nyxctl ban ${resource} node-1`)).toBe(resource !== 'data');
+    }
+  });
+
+  it('the offered ban moves the service', () => {
+    const { scene, text } = started(PREFERENCE);
+    const document = applyEntryChange(text, { noun: 'constraint', add: 'locate site avoid node-1 score must' });
+    scene.ask('node-1', { type: 'configure', document, origin: 'test' });
+    scene.settle();
+    expect(scene.placeOf('page')).toBe('node-2');
+  });
+
+  it('a standby is not offered if it would stop another service', () => {
+    const { remedy } = started([...PREFERENCE, banned('mail')]).refused('site', 'node-2');
+    expect([remedy?.includes('nyxctl ban'), remedy?.includes('nyxctl standby')]).toEqual([true, false]);
+  });
+});
+
+it('a higher promotion score of the present primary refuses no move, because the agent will set new scores', () => {
+  const { scene } = started([]);
+  scene.write('node-1', { scope: 'transient', owner: 'node-1', name: 'master-data', value: '10000', delayMs: null });
+  scene.settle();
+  expect(scene.ask('node-1', { type: 'move', resource: 'data', node: 'node-2' }).refusal).toBeUndefined();
+});
