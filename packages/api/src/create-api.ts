@@ -105,7 +105,6 @@ const SHARED_SCHEMAS = [
   contract.WhyAnswerSchema,
   contract.WhyNotAnswerSchema,
   contract.WhatIfAnswerSchema,
-  contract.SimulatedResource,
   contract.SimulationSchema,
   schemas.CommandAnswer,
   schemas.EventList,

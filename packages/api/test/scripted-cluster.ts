@@ -36,7 +36,7 @@ import type {
   WhyNotAnswer,
 } from '@nyx/contract';
 import { NyxError } from '@nyx/foundation';
-import { simulate, whatIf, why, whyNot } from '@nyx/scheduler';
+import { modelPredictor, simulate, whatIf, why, whyNot } from '@nyx/scheduler';
 import { clusterHistory } from '../../crm/src/history/cluster-history.ts';
 import { ClusterUsers } from '../../crm/src/io/cluster-users.ts';
 import { type AccessCommand, accessAfter } from '../../crm/src/replicated/apply/commands/users.ts';
@@ -262,7 +262,7 @@ export class ScriptedCluster implements ClusterService, Doctor {
 
   /** Runs the real simulation on a small fixed cluster model. */
   async simulate(request: SimulationRequest): Promise<Simulation> {
-    return simulate(smallModel(), request);
+    return simulate(modelPredictor(smallModel()), request);
   }
 
   async why(resource: string): Promise<WhyAnswer> {
@@ -274,7 +274,7 @@ export class ScriptedCluster implements ClusterService, Doctor {
   }
 
   async whatIf(assumptions: readonly string[]): Promise<WhatIfAnswer> {
-    return whatIf(smallModel(), assumptions);
+    return whatIf(modelPredictor(smallModel()), assumptions);
   }
 
   async examine(): Promise<Examination> {

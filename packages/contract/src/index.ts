@@ -42,7 +42,7 @@ export {
   type SecretUse,
   SITE_CERTIFICATE_SECRET,
 } from './secrets.ts';
-export { SimulatedResource, type Simulation, SimulationRequest, SimulationSchema } from './simulation.ts';
+export { type Simulation, SimulationRequest, SimulationSchema } from './simulation.ts';
 export * from './status-view.ts';
 export { describeRole, hasRole, ROLES, User, UserCredentials, UserName, UserRole } from './users.ts';
 export * from './verdict.ts';

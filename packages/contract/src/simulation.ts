@@ -37,41 +37,14 @@ export type SimulationRequest = SimulationInput & { readonly at?: string };
 const names = Type.Array(Type.String());
 const optionalText = Nullable(Type.String());
 
-/** One resource in a simulated status: a primitive, or a group or clone with its members. */
-export const SimulatedResource = Type.Union(
-  [
-    Closed({
-      kind: Type.Literal('primitive'),
-      id: Type.String(),
-      agent: Type.String(),
-      role: Type.String(),
-      failed: Type.Boolean(),
-      removed: Type.Boolean({ description: 'True if the resource was removed from the configuration.' }),
-      flags: names,
-      nodes: names,
-    }),
-    Closed({
-      kind: OneOf('group', 'clone'),
-      id: Type.String(),
-      of: optionalText,
-      flags: names,
-      parts: Type.Array(Type.Ref('SimulatedResource')),
-      instances: Type.Array(Closed({ role: Type.String(), flags: names, nodes: names })),
-    }),
-  ],
-  { $id: 'SimulatedResource' },
+const Resources = Type.Array(
+  Closed({
+    resource: Type.String({ description: 'A primitive, or a clone instance as `ID:N`.' }),
+    role: OneOf('Stopped', 'Started', 'Unpromoted', 'Promoted'),
+    nodes: names,
+    condition: Nullable(OneOf('blocked', 'failed', 'unmanaged')),
+  }),
 );
-
-const ClusterStatus = Closed({
-  nodes: Type.Array(
-    Closed({
-      node: Type.String(),
-      state: Type.String({ description: 'The state for display: `online`, `standby`, `unclean (offline)`, ...' }),
-      plain: Type.Boolean({ description: 'True if the node is simply online or offline, with no special state.' }),
-    }),
-  ),
-  resources: Type.Array(Type.Ref('SimulatedResource')),
-});
 
 /** One change in the summary of a plan. */
 export const SummaryEntry = Closed({
@@ -110,7 +83,7 @@ const Transition = Closed({
 
 export const SimulationSchema = Named('Simulation', {
   assumed: Type.Array(Type.String(), { description: 'One sentence for each assumption.' }),
-  before: ClusterStatus,
+  before: Resources,
   remarks: Type.Array(Type.String(), {
     description: 'Constraints that have no effect, and why. Also the actions that the DC would hold back.',
   }),
@@ -121,5 +94,5 @@ export const SimulationSchema = Named('Simulation', {
   settled: Nullable(Type.Boolean(), {
     description: 'True if no actions are left at the end of the simulation; null if the request did not set `run`.',
   }),
-  after: Nullable(ClusterStatus),
+  after: Nullable(Resources),
 });

@@ -36,6 +36,7 @@ export { ManagerCore } from './manager-core.ts';
 export { AlertQueue } from './member/alerts/alert-queue.ts';
 export { reviewClaim } from './member/claim-review.ts';
 export { dryRunCommand, predictRefusal } from './member/dry-run.ts';
+export { statePredictor } from './member/state-predictor.ts';
 export type { Environment } from './replicated/apply/context.ts';
 export { isMember, isOnline } from './replicated/machines/node-machine.ts';
 export { type AttributeChange, deliveryOf, type MessageBody } from './replicated/messages/messages.ts';

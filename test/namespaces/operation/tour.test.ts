@@ -117,7 +117,7 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     await says('nyxctl what-if CHANGE...', SECONDARY, { 'CHANGE...': 'node nyx-primary lost' });
     await says('nyxctl what-if', 'No changes');
     await says('nyxctl what-if --help', '--op-fail');
-    await says('nyxctl what-if node nyx-primary lost --run', /res_nginx .*Started nyx-secondary/);
+    await says('nyxctl what-if node nyx-primary lost --run', /res_nginx +Started nyx-secondary/);
     expect(await placeOf('res_nginx')).toBe(PRIMARY);
   });
 

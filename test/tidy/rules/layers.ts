@@ -17,7 +17,7 @@ const LAYERS: Readonly<Record<string, string>> = {
   'packages/crm/src/replicated/apply': '* instances nodes commands',
   'packages/crm/src/dc': 'planning fencing alerts *',
   'packages/scheduler/src': `model rules plan history settings cib compile observe replay.ts
-    place sequence postpone.ts schedule.ts status simulate explain index.ts`,
+    place sequence postpone.ts schedule.ts simulate explain index.ts`,
   'packages/crm/src/member': 'alerts fencing witness * checkpoint reporting',
 };
 

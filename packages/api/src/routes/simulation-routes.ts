@@ -17,7 +17,7 @@ export const simulationRoutes: RoutePlugin = async (app, { service }) => {
         operationId: 'simulate',
         summary: 'Simulate changes to nodes, operations or attributes',
         description:
-          "Runs the scheduler on this node's view of the cluster with the assumed changes. With `run`, simulates the resulting " +
+          "Predicts from this node's view of the cluster with the assumed changes. With `run`, simulates the resulting " +
           'plans until no actions are left. Changes nothing.',
         tags: ['simulation'],
         body: SimulationRequest,

@@ -3,18 +3,21 @@
  * live cluster is queried through its API. A file is evaluated locally with the same scheduler and needs no daemon.
  */
 import type { SimulationRequest } from '@nyx/contract';
-import type { ClusterModel } from '@nyx/scheduler';
+import type { Predictor } from '@nyx/scheduler';
 import { UsageError } from '../arguments/usage-error.ts';
 import type { Command, CommandContext, GivenOptions, OptionDescriptions } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
-import { FILE_HELP, FILE_OPTIONS, modelOfFile, momentOption } from '../pacemaker/planned-model.ts';
+import { clusterOfFile, FILE_HELP, FILE_OPTIONS, momentOption } from '../pacemaker/planned-model.ts';
 import { whatIfLines } from '../screens/reason-lines.ts';
 import { assumptionLines, graphDot, simulationLines } from '../screens/simulation-lines.ts';
 import { showResult } from '../terminal/output.ts';
 
+const FILE_LIMITS =
+  'This answer comes from a file. It cannot know whether Nyx would spare a node after a failed stop or fall back, or which scores the agents would set.';
+
 /** Each of these options selects the detailed answer. */
 const TRANSITION_OPTIONS: OptionDescriptions = {
-  transition: { help: 'Show the cluster status and the first transition' },
+  transition: { help: 'Show the resources and the first transition' },
   run: { help: 'Simulate transitions until no actions remain' },
   scores: { help: "Show each resource's score on each node" },
   graph: { value: 'dot|json', help: 'Print the transition graph' },
@@ -41,7 +44,7 @@ function graphOption(options: GivenOptions): 'dot' | 'json' | null {
 async function showTransitions(
   context: CommandContext,
   options: GivenOptions,
-  model: ClusterModel | null,
+  file: Predictor | null,
   assume: readonly string[],
 ): Promise<ExitCode> {
   const [graph, moment] = [graphOption(options), momentOption(options)];
@@ -53,7 +56,7 @@ async function showTransitions(
     ...(moment !== null && { at: new Date(moment).toISOString() }),
   };
   const simulation =
-    model === null ? await context.api().simulate(request) : (await import('@nyx/scheduler')).simulate(model, request);
+    file === null ? await context.api().simulate(request) : (await import('@nyx/scheduler')).simulate(file, request);
   const [{ actions, edges }] = simulation.transitions;
   const { terminal } = context;
   context.result(simulation);
@@ -95,14 +98,15 @@ export const whatIfCommand: Command = {
   async run(context, given, options) {
     const { terminal } = context;
     const assumptions = assumptionsIn(given);
-    const model = await modelOfFile(options, terminal);
+    const file = await clusterOfFile(options, terminal);
+    if (file !== null && (assumptions.length > 0 || options.has('run'))) terminal.note(FILE_LIMITS);
     const isDetailed = Object.keys(TRANSITION_OPTIONS).some((name) => options.has(name));
-    if (isDetailed || assumptions.length === 0 || (model === null && options.has('at')))
-      return showTransitions(context, options, model, assumptions);
+    if (isDetailed || assumptions.length === 0 || (file === null && options.has('at')))
+      return showTransitions(context, options, file, assumptions);
     const answer =
-      model === null
+      file === null
         ? await context.api().whatIf(assumptions)
-        : (await import('@nyx/scheduler')).whatIf(model, assumptions);
+        : (await import('@nyx/scheduler')).whatIf(file, assumptions);
     return showResult(context, answer, whatIfLines(answer, terminal, options.has('actions')));
   },
 };

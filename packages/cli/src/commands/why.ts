@@ -6,7 +6,7 @@ import { arrivalsOf } from '@nyx/api/client';
 import type { ResourceArrival, WhyAnswer, WhyNotAnswer } from '@nyx/contract';
 import { UsageError } from '../arguments/usage-error.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
-import { FILE_HELP, FILE_OPTIONS, modelOfFile } from '../pacemaker/planned-model.ts';
+import { clusterOfFile, FILE_HELP, FILE_OPTIONS } from '../pacemaker/planned-model.ts';
 import { arrivalLines, whyLines, whyNotLines } from '../screens/reason-lines.ts';
 import { showResult } from '../terminal/output.ts';
 
@@ -17,7 +17,7 @@ const filesGiven = (options: GivenOptions): string =>
     .join('');
 
 async function askWhy(context: CommandContext, options: GivenOptions, resource: string): Promise<WhyAnswer> {
-  const model = await modelOfFile(options, context.terminal);
+  const model = (await clusterOfFile(options, context.terminal))?.model ?? null;
   if (model === null) return context.api().why(resource);
   const { why: whyHere } = await import('@nyx/scheduler');
   return whyHere(model, resource);
@@ -41,7 +41,7 @@ async function askWhyNot(
   node: string,
 ): Promise<WhyNotAnswer> {
   const role = roleOption(options);
-  const model = await modelOfFile(options, context.terminal);
+  const model = (await clusterOfFile(options, context.terminal))?.model ?? null;
   if (model === null) return context.api().whyNot(resource, node, role);
   const { whyNot: whyNotHere } = await import('@nyx/scheduler');
   return whyNotHere(model, resource, node, role);

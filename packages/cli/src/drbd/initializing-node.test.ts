@@ -1,8 +1,7 @@
 import { readConfiguration } from '@nyx/config';
-import type { SimulationRequest } from '@nyx/contract';
 import { assumedModel } from '@nyx/crm/planning';
 import { assert } from '@nyx/foundation';
-import { simulate } from '@nyx/scheduler';
+import { modelPredictor, whatIf } from '@nyx/scheduler';
 import { expect, test } from 'vitest';
 import { isPeerBetter } from './initializing-node.ts';
 
@@ -29,7 +28,7 @@ test.each([
   const read = readConfiguration(document, 'test');
   assert(read.ok, 'the test configuration is valid');
   const api = {
-    simulate: async (request: SimulationRequest) => simulate(assumedModel(read.configuration, 0), request),
+    whatIf: async (texts: readonly string[]) => whatIf(modelPredictor(assumedModel(read.configuration, 0)), texts),
   };
   for (const service of ['site', 'page']) {
     expect(await isPeerBetter(api, document, service, { self: 'beta', peer: 'alpha' })).toBe(isLeft);

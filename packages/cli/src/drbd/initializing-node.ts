@@ -4,25 +4,11 @@
  */
 import type { ApiClient } from '@nyx/api/client';
 import { placedPrimitive, readConfiguration, serviceLayout, topLevelOf } from '@nyx/config';
-import type { Simulation } from '@nyx/contract';
 import { assert } from '@nyx/foundation';
-
-type SimulatedResource = Simulation['before']['resources'][number];
-
-/** Counts the instances that are started or promoted on the node. */
-function countServing(resources: readonly SimulatedResource[], node: string): number {
-  return resources.reduce((sum, resource) => {
-    const [instances, parts] = resource.kind === 'primitive' ? [[resource], []] : [resource.instances, resource.parts];
-    const serving = instances.filter(
-      ({ role, nodes }) => ['Started', 'Promoted'].includes(role) && nodes.includes(node),
-    );
-    return sum + serving.length + countServing(parts, node);
-  }, 0);
-}
 
 /** Whether `peer` could run more of `service`, with its dependents and their volumes, than `self`. Never true for both nodes. */
 export async function isPeerBetter(
-  api: Pick<ApiClient, 'simulate'>,
+  api: Pick<ApiClient, 'whatIf'>,
   document: string,
   service: string,
   { self, peer }: { readonly self: string; readonly peer: string },
@@ -31,16 +17,15 @@ export async function isPeerBetter(
   assert(read.ok, 'the current configuration must be valid');
   const placed = placedPrimitive(read.configuration, service);
   const top = placed ? topLevelOf(placed) : service;
-  const { services } = serviceLayout(read.configuration);
-  const related = services.flatMap(({ parts }) => (parts.includes(top) ? parts : []));
+  const { services, members } = serviceLayout(read.configuration);
+  const parts = services.flatMap(({ parts }) => (parts.includes(top) ? parts : []));
+  const related = new Set<string>(
+    parts.flatMap((part) => members.get(part) ?? []).map(({ primitive }) => primitive.id),
+  );
   const countAlone = async (node: string, other: string): Promise<number> => {
-    const { after } = await api.simulate({
-      assume: [`node ${other} standby`],
-      failures: [],
-      fencingFails: [],
-      run: true,
-    });
-    return countServing(after?.resources.filter(({ id }) => related.includes(id)) ?? [], node);
+    const { placements } = await api.whatIf([`node ${other} standby`]);
+    const places = placements.flatMap(({ resource, after }) => (related.has(resource) ? after : []));
+    return places.filter((place) => place.node === node && place.role !== 'Unpromoted').length;
   };
   return (await countAlone(peer, self)) > (await countAlone(self, peer));
 }

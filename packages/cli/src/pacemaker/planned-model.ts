@@ -3,7 +3,7 @@
  * (`--config`) or a report (`--report`). Without such a file, commands use the live cluster.
  */
 import { NyxError } from '@nyx/foundation';
-import type { ClusterModel } from '@nyx/scheduler';
+import type { ClusterModel, Predictor } from '@nyx/scheduler';
 import { originOf, readInputBytes, readInputFile } from '../arguments/input-file.ts';
 import { UsageError } from '../arguments/usage-error.ts';
 import type { GivenOptions, OptionDescriptions } from '../command.ts';
@@ -37,15 +37,21 @@ export function momentOption(options: GivenOptions): number | null {
   return moment;
 }
 
-/** Returns the model of a Nyx configuration file, assuming that all nodes are online and no resource is running. */
-async function modelOfConfiguration(path: string, nowMs: number): Promise<ClusterModel> {
+/** Predicts from a Nyx configuration file, assuming that all nodes are online and no resource is running. */
+async function predictorOfConfiguration(path: string, nowMs: number): Promise<Predictor> {
   const { readConfiguration } = await import('@nyx/config');
+  const { withAssumedEdits } = await import('@nyx/config/editing');
   const { assumedModel } = await import('@nyx/crm/planning');
-  const result = readConfiguration(readInputFile(path), path === '-' ? 'stdin' : path, {});
-  if (result.ok) return assumedModel(result.configuration, nowMs);
-  const [first] = result.errors;
-  const message = result.errors.map(({ rendered }) => rendered).join('\n\n');
-  throw new NyxError(first?.code ?? 'NYX_API_INTERNAL', `${message}\n`);
+  const { modelPredictor } = await import('@nyx/scheduler');
+  const modelOf = (document: string): ClusterModel => {
+    const result = readConfiguration(document, path === '-' ? 'stdin' : path, {});
+    if (result.ok) return assumedModel(result.configuration, nowMs);
+    const [first] = result.errors;
+    const message = result.errors.map(({ rendered }) => rendered).join('\n\n');
+    throw new NyxError(first?.code ?? 'NYX_API_INTERNAL', `${message}\n`);
+  };
+  const document = readInputFile(path);
+  return modelPredictor(modelOf(document), (edits) => modelOf(withAssumedEdits(document, edits)));
 }
 
 /**
@@ -70,15 +76,16 @@ async function modelOfReport(path: string, atMs: number | null): Promise<Cluster
   return { ...model, nowMs: atMs ?? model.nowMs };
 }
 
-/** Returns the model of the given file, or `null` if the live cluster is to be used. */
-export async function modelOfFile(options: GivenOptions, terminal: Terminal): Promise<ClusterModel | null> {
+/** Returns the cluster that the given file describes, or `null` if the live cluster is to be used. */
+export async function clusterOfFile(options: GivenOptions, terminal: Terminal): Promise<Predictor | null> {
   const cib = options.value('cib');
   const configuration = options.value('config');
   const report = options.value('report');
   const [first, second] = ['cib', 'config', 'report'].filter((name) => options.has(name));
   if (second !== undefined) throw new UsageError(`--${first} and --${second} cannot be used together.`);
   const atMs = momentOption(options);
-  if (report !== null) return modelOfReport(report, atMs);
-  if (cib !== null) return modelOfCib(cib, atMs, terminal);
-  return configuration === null ? null : modelOfConfiguration(configuration, atMs ?? Date.now());
+  if (configuration !== null) return predictorOfConfiguration(configuration, atMs ?? Date.now());
+  const model =
+    report !== null ? await modelOfReport(report, atMs) : cib !== null && (await modelOfCib(cib, atMs, terminal));
+  return model ? (await import('@nyx/scheduler')).modelPredictor(model) : null;
 }

@@ -1,12 +1,11 @@
 /**
- * Formats a simulation: the assumptions, the initial status, the planned changes, the executed actions and the final
- * status.
+ * Formats a simulation: the assumptions, the resources, the planned changes, the executed actions, and the resources
+ * afterward.
  */
 import type { Simulation, SimulationRequest } from '@nyx/contract';
 import { printable } from '@nyx/foundation';
-import type { DescribedEntry, SimulatedAction, SimulatedTransition } from '@nyx/scheduler';
+import type { DescribedEntry, SimulatedAction, SimulatedResource, SimulatedTransition } from '@nyx/scheduler';
 import type { Styles } from '../terminal/terminal.ts';
-import { clusterStatusLines } from './cluster-status-lines.ts';
 import { alignColumns } from './table.ts';
 
 /** Formats the request's assumptions. Returns no lines if there are none. */
@@ -21,6 +20,15 @@ export function assumptionLines(
   ];
   return lines.length === 0 ? [] : ['Assumed:', ...lines.map((line) => `  * ${printable(line)}`), ''];
 }
+
+const resourceLines = (resources: readonly SimulatedResource[]): readonly string[] =>
+  alignColumns(
+    resources.map(({ resource, role, nodes, condition }) => [
+      `  * ${printable(resource)}`,
+      printable([role, ...nodes].join(' ')),
+      condition ?? '',
+    ]),
+  );
 
 const place = (role: string | null, node: string | null): string =>
   [role, node].filter((word) => word !== null).join(' ');
@@ -105,11 +113,11 @@ export function simulationLines(simulation: Simulation, { scores, styles }: Simu
       : []),
   ]);
   return [
-    'Cluster status:',
-    ...clusterStatusLines(before),
+    'Resources:',
+    ...resourceLines(before),
     ...(remarks.length === 0 ? [] : ['', 'Warnings:', ...remarks.map((remark) => `  * ${printable(remark)}`)]),
     ...rounds,
-    ...(after === null ? [] : ['', 'Cluster status afterwards:', ...clusterStatusLines(after)]),
+    ...(after === null ? [] : ['', 'Resources afterwards:', ...resourceLines(after)]),
     ...(settled === false ? ['', styles.bad('Actions still remain after the last simulated transition.')] : []),
   ];
 }

@@ -1,4 +1,5 @@
 export { applyEntryChange } from './apply-change.ts';
+export { withAssumedEdits } from './assumed-edits.ts';
 export { originOfChange } from './change-words.ts';
 export { type ChangedPrimitive, changedPrimitives } from './changed-parameters.ts';
 export { constraintWords } from './constraint-syntax.ts';

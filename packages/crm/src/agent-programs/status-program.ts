@@ -4,11 +4,11 @@
  */
 import {
   type ClusterModel,
-  describeStatus,
   INFINITY,
   type ResourceActivity,
   type ResourceModel,
   resourceActivity,
+  uncleanNodes,
 } from '@nyx/scheduler';
 import { baseName, primitivesIn } from './known-names.ts';
 import { parseProgramOptions, unsupported, unsupportedCall } from './option-words.ts';
@@ -76,7 +76,7 @@ function summary(model: ClusterModel, name: string): XmlElementText {
 }
 
 function nodeElements(model: ClusterModel, activity: readonly ResourceActivity[]): readonly XmlElementText[] {
-  const states = new Map(describeStatus(model).nodes.map(({ node, state }) => [node, state]));
+  const unclean = uncleanNodes(model);
   return model.nodes.map(({ id, name, presence, standby = false, maintenance = false, shutdownRequested = false }) =>
     element('node', {
       name,
@@ -86,7 +86,7 @@ function nodeElements(model: ClusterModel, activity: readonly ResourceActivity[]
       standby_onfail: false,
       maintenance,
       pending: presence === 'joining',
-      unclean: (states.get(name) ?? '').toLowerCase().includes('unclean'),
+      unclean: unclean.includes(name),
       shutdown: shutdownRequested,
       expected_up: presence !== 'left' && presence !== 'neverSeen',
       is_dc: name === model.dc,

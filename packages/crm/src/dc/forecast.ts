@@ -5,7 +5,7 @@
  * all earlier work has succeeded. An action that they still hold back waits for something that the plan cannot change.
  */
 
-import type { InjectedNodeState, Injection } from '@nyx/scheduler';
+import type { AssumedEvent, InjectedNodeState } from '@nyx/scheduler';
 import { sendNodeEvent } from '../replicated/apply/nodes/transitions.ts';
 import { type ConditionEvent, isMember, isOnline } from '../replicated/machines/node-machine.ts';
 import { unfencingError } from '../replicated/rules/access.ts';
@@ -22,9 +22,11 @@ const NODE_EVENTS: Partial<Record<InjectedNodeState, readonly ConditionEvent[]>>
   up: ['ARRIVED', 'CAUGHT_UP'],
   down: ['FENCED'],
   unclean: ['UNREACHABLE'],
+  shutdown: ['LEAVE_REQUESTED'],
 };
 
-function assumeNode(state: ClusterState, name: string, assumed: InjectedNodeState): void {
+/** Changes the node's condition if `assumed` is about its membership. */
+export function assumeNode(state: ClusterState, name: string, assumed: InjectedNodeState): void {
   const node = findNode(state, name);
   if (!node || (assumed === 'up' && isOnline(node))) return;
   for (const event of NODE_EVENTS[assumed] ?? []) sendNodeEvent(state, node, event);
@@ -34,7 +36,7 @@ const voterNames = ({ nodes }: ClusterState): string[] =>
   nodes.filter((node) => isMember(node) || node.condition === 'manager-gone').map(({ name }) => name);
 
 /** Applies the assumptions about nodes and quorum, and then the fencing of the plan. */
-function assumePartition(input: GateInput, assumptions: readonly Injection[]): GateInput {
+function assumePartition(input: GateInput, assumptions: readonly AssumedEvent[]): GateInput {
   const { state, configuration, plan } = input;
   const before = voterNames(state);
   for (const each of assumptions) if (each.kind === 'node') assumeNode(state, each.node, each.state);
@@ -71,7 +73,7 @@ function assumeMembersSucceed({ state, plan }: GateInput): void {
  */
 export function forecastGates(
   current: GateInput,
-  assumptions: readonly Injection[],
+  assumptions: readonly AssumedEvent[],
 ): Pick<GateResult, 'held'> & { readonly input: GateInput } {
   const input = assumePartition(current, assumptions);
   assumeMembersSucceed(input);

@@ -40,6 +40,7 @@ import type { Effects, InputBody } from '../effects.ts';
 import { cachingEnvironment, Readings } from '../environment.ts';
 import { clusterHistory } from '../history/cluster-history.ts';
 import { ManagerCore } from '../manager-core.ts';
+import type { DryRunBasis } from '../member/dry-run.ts';
 import { SETTINGS_SOURCE } from '../member/reporting/own-problems.ts';
 import type { AlertPort, ClientPort, NetworkEvidencePort, ReplicationPort } from '../ports.ts';
 import { QueryWorker, rejectIfInvalid } from '../query-worker/index.ts';
@@ -502,7 +503,7 @@ class Manager implements RunningManager {
   }
 
   simulate(request: SimulationRequest, caller: string): Promise<Simulation> {
-    return this.#queryWorker.ask(caller, 'simulate', () => [this.#modelNow(), request, this.#core.dryRunBasis()]);
+    return this.#queryWorker.ask(caller, 'simulate', () => [this.#basisNow(), request]);
   }
 
   async why(resource: string, caller: string): Promise<WhyAnswer> {
@@ -528,9 +529,9 @@ class Manager implements RunningManager {
   async whatIf(assumptions: readonly string[], caller: string): Promise<WhatIfAnswer> {
     let complete = (answer: WhatIfAnswer): WhatIfAnswer => answer;
     const answer = await this.#queryWorker.ask(caller, 'whatIf', () => {
-      const question = whatIfQuestion(this.#core, this.#modelNow(), assumptions);
+      const question = whatIfQuestion(this.#core, assumptions);
       complete = question.complete;
-      return [question.model, question.assumptions];
+      return [this.#basisNow(), question.assumptions];
     });
     return complete(answer);
   }
@@ -546,6 +547,11 @@ class Manager implements RunningManager {
 
   recovery(): Promise<Recovery> {
     return withAnswers(this.#core.recovery(), this.#probes);
+  }
+
+  #basisNow(): DryRunBasis {
+    this.#modelNow();
+    return this.#core.dryRunBasis();
   }
 
   #modelNow(): ClusterModel {

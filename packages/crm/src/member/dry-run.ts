@@ -61,7 +61,8 @@ export function dryRunBasisOf(context: ApplyContext, member: MemberCondition): D
   return { ...condition, state, partitionRole, members, sender, ...clock };
 }
 
-function contextOf(basis: DryRunBasis, environment: Environment) {
+/** Returns the context in which commands and results are applied to the state of `basis`. */
+export function contextOf(basis: DryRunBasis, environment: Environment) {
   const { state, partitionRole, members, sender, epochMs, utcOffsetMs } = basis;
   const context: ApplyContext = {
     state,

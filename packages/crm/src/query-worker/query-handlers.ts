@@ -40,12 +40,22 @@ import type {
   WhyNotAnswer,
 } from '@nyx/contract';
 import { NyxError } from '@nyx/foundation';
-import { assume, type ClusterModel, schedule, simulate, whatIf, why, whyNot } from '@nyx/scheduler';
+import {
+  type ClusterModel,
+  type Predictor,
+  readAssumptions,
+  schedule,
+  simulate,
+  whatIf,
+  why,
+  whyNot,
+} from '@nyx/scheduler';
 import { forecastGates } from '../dc/forecast.ts';
 import { runGates } from '../dc/gates.ts';
 import { cachingEnvironment, Readings } from '../environment.ts';
 import { type DryRunBasis, dryRunCommand, predictRefusal } from '../member/dry-run.ts';
 import { heldActionSentences } from '../member/held-actions.ts';
+import { statePredictor } from '../member/state-predictor.ts';
 import { configurationOf } from '../replicated/apply/commands/changes.ts';
 import { explainDeferred } from './deferred-resources.ts';
 
@@ -91,14 +101,14 @@ function planCommand(basis: DryRunBasis, command: PlannedCommand, by: string): C
   return consequences;
 }
 
-/** Describes the actions of the next plan that the DC would hold back. `base` is the model without the assumptions. */
+/** Describes the actions of the next plan that the DC would hold back. */
 function heldActions(
-  base: ClusterModel,
-  { at, assume: assumptions }: SimulationRequest,
+  cluster: Predictor,
+  { at, assume: texts }: SimulationRequest,
   basis: DryRunBasis,
 ): readonly string[] {
-  if (basis.state.committed.document === '') return [];
-  const { model, injections } = assume(base, assumptions);
+  const assumptions = readAssumptions(cluster.model, texts);
+  const { model } = cluster.assume(assumptions);
   const current = {
     ...basis,
     configuration: configurationOf(basis.state, { readDocument }),
@@ -106,9 +116,15 @@ function heldActions(
     plan: schedule(model),
     schedule,
   };
-  const heldNow = at === undefined && assumptions.length === 0 ? runGates(current).held : [];
-  const { input, held } = forecastGates({ ...current, state: structuredClone(basis.state) }, injections);
+  const heldNow = at === undefined && texts.length === 0 ? runGates(current).held : [];
+  const { input, held } = forecastGates({ ...current, state: structuredClone(basis.state) }, assumptions.events);
   return [...new Set([...heldActionSentences(current, heldNow), ...heldActionSentences(input, held)])];
+}
+
+/** Returns the basis at another wall-clock time. The failures are older by as much. */
+function later(basis: DryRunBasis, epochMs: number): DryRunBasis {
+  const clusterMs = basis.state.clusterMs + epochMs - basis.epochMs;
+  return { ...basis, epochMs, clusterMs, state: { ...basis.state, clusterMs } };
 }
 
 function explainPlacement(model: ClusterModel, resource: string, document: string): WhyAnswer {
@@ -170,14 +186,17 @@ export const queryHandlers = (surroundings: Omit<ValidationEnvironment, 'agents'
       return commands.map((command) => predictRefusal(basis, environment, command));
     },
     resourceDefinition,
-    simulate(current: ClusterModel, request: SimulationRequest, basis: DryRunBasis) {
-      const model = request.at === undefined ? current : { ...current, nowMs: Date.parse(request.at) };
-      const simulation = simulate(model, request);
-      return { ...simulation, remarks: [...simulation.remarks, ...heldActions(model, request, basis)] };
+    simulate(basis: DryRunBasis, request: SimulationRequest) {
+      const cluster = statePredictor(
+        request.at === undefined ? basis : later(basis, Date.parse(request.at)),
+        queryEnvironment(),
+      );
+      const simulation = simulate(cluster, request);
+      return { ...simulation, remarks: [...simulation.remarks, ...heldActions(cluster, request, basis)] };
     },
     why: explainPlacement,
     whyNot: explainAbsence,
-    whatIf,
+    whatIf: (basis: DryRunBasis, texts: readonly string[]) => whatIf(statePredictor(basis, queryEnvironment()), texts),
     withJoiningNode,
     withReplacedHost,
     secretsNamed,

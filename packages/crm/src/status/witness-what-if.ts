@@ -3,7 +3,6 @@
 import { type ClusterConfiguration, devicesFor } from '@nyx/config';
 import type { WhatIfAnswer } from '@nyx/contract';
 import { describeDuration, NyxError, t } from '@nyx/foundation';
-import type { ClusterModel } from '@nyx/scheduler';
 import { mayRunExclusive, stopsWithoutWin } from '../health/exclusive.ts';
 import { arbitrationObstacle, fencingObstacle } from '../health/readiness.ts';
 import { busiestNode } from '../member/witness/member.ts';
@@ -19,9 +18,8 @@ import {
 } from '../replicated/state/witness-terms.ts';
 import { phraseText, renderPhrase } from '../reporting/phrases.ts';
 
-/** The question for the scheduler, and the function that completes its answer. */
+/** The assumptions for the prediction, and the function that completes its answer. */
 export interface WhatIfQuestion {
-  readonly model: ClusterModel;
   readonly assumptions: readonly string[];
   readonly complete: (answer: WhatIfAnswer) => WhatIfAnswer;
 }
@@ -32,13 +30,12 @@ const NODE_LOST = /^\s*node\s+(\S+)\s+(?:lost|unclean)\s*$/;
 /** The witness and a node are assumed to fail at the same moment. Throws a `NyxError` for `witness down` without a witness. */
 export function whatIfQuestion(
   { state, configuration }: { readonly state: ClusterState; readonly configuration: ClusterConfiguration | null },
-  model: ClusterModel,
   given: readonly string[],
 ): WhatIfQuestion {
   const assumptions = given.filter((text) => !WITNESS_DOWN.test(text));
   const isDown = assumptions.length < given.length;
   const named = assumptions.map((text) => NODE_LOST.exec(text)?.[1]);
-  const plain: WhatIfQuestion = { model, assumptions, complete: (answer) => answer };
+  const plain: WhatIfQuestion = { assumptions, complete: (answer) => answer };
   if (!configuration || !(configuration.witness || usesWitness(state))) {
     const voters = onlineNames(state).filter((name) => !named.includes(name));
     // Other assumptions may bring a node back, or state the quorum themselves.
@@ -70,10 +67,9 @@ export function whatIfQuestion(
   const obstacle =
     arbitrationObstacle(state, survivor)?.why ?? (isDown && !hasCastingVote(state, survivor) ? together : null);
   if (obstacle !== null) {
-    const frozen: ClusterModel = { ...model, options: { ...model.options, noQuorumPolicy: 'freeze' } };
+    const frozen = stopsWithoutWin(view, survivor) ? [] : ['set cluster defaults.without-quorum=freeze'];
     return {
-      model: stopsWithoutWin(view, survivor) ? model : frozen,
-      assumptions: [...assumptions, 'quorum lost'],
+      assumptions: [...assumptions, 'quorum lost', ...frozen],
       complete: (answer) =>
         noted(withoutFencing(answer, lost), t`${survivor} would have no quorum: ${renderPhrase(obstacle)}`),
     };

@@ -4,7 +4,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { readConfiguration } from '@nyx/config';
 import { assert } from '@nyx/foundation';
-import { simulate } from '@nyx/scheduler';
+import { modelPredictor, simulate } from '@nyx/scheduler';
 import { describe, expect, it } from 'vitest';
 import { answerProgram } from '../../src/agent-programs/answer-program.ts';
 import type { ProgramCluster } from '../../src/agent-programs/program-call.ts';
@@ -54,7 +54,7 @@ function acceptingCluster(): ProgramCluster {
     submitWithRetry: accept,
     fence: accept,
     fencingRecords: () => [],
-    plan: async () => simulate(model, { assume: [], failures: [], fencingFails: [], run: false }),
+    plan: async () => simulate(modelPredictor(model), { assume: [], failures: [], fencingFails: [], run: false }),
   };
 }
 

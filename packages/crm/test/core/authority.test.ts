@@ -5,7 +5,6 @@ import { queryHandlers } from '../../src/query-worker/query-handlers.ts';
 import { nodeRecord } from '../../src/replicated/apply/nodes/presence.ts';
 import { denialOf, type PartitionIntent } from '../../src/replicated/rules/authority.ts';
 import type { ClusterState } from '../../src/replicated/state/cluster-state.ts';
-import { clusterModel } from '../../src/scheduling/cluster-model.ts';
 import { applyRuns, document, GROUP, settledState } from './two-nodes.ts';
 
 const reading = cachingEnvironment().readDocument(document(), 'test');
@@ -65,8 +64,7 @@ describe('a simulation', () => {
       epochMs: 0,
       clusterMs: 0,
     } as const;
-    const model = clusterModel({ state, configuration, epochMs: 0, quorate: true });
-    return queryHandlers({}).simulate(model, { assume, failures: [], fencingFails: [], run: false }, basis).remarks;
+    return queryHandlers({}).simulate(basis, { assume, failures: [], fencingFails: [], run: false }).remarks;
   }
 
   /** The group runs on beta, whose disk still calls it the last survivor. Until that changes, alpha may start nothing. */

@@ -5,7 +5,7 @@
 
 import { placedPrimitives } from '@nyx/config';
 import { assert } from '@nyx/foundation';
-import { type ClusterModel, placementWords, schedule, whatIf, why, whyNot } from '@nyx/scheduler';
+import { type ClusterModel, modelPredictor, placementWords, schedule, whatIf, why, whyNot } from '@nyx/scheduler';
 import { describe, expect, it } from 'vitest';
 import { cachingEnvironment } from '../../src/environment.ts';
 import { type OverrideCommand, overridesAfter } from '../../src/replicated/apply/commands/overrides.ts';
@@ -104,7 +104,7 @@ describe('a constraint', () => {
   it('is removed as a whole by that number', () => {
     const model = modelAfter({ type: 'stop', resource: 'service' });
     expect(whyNot(model, 'cache', 'alpha').reasons[0]?.sentence).toContain('(constraint 2)');
-    const { differences } = whatIf(model, ['remove constraint 2', 'remove constraint 3']);
+    const { differences } = whatIf(modelPredictor(model), ['remove constraint 2', 'remove constraint 3']);
     expect(differences.map(({ resource }) => resource).toSorted()).toEqual(['cache', 'site']);
   });
 });

@@ -2,7 +2,7 @@
  * Status, simulation, the scheduler and the safety checks agree on where a resource runs, for any operation history.
  */
 import { assert } from '@nyx/foundation';
-import { describeStatus, hasSurelyStopped, schedule } from '@nyx/scheduler';
+import { hasSurelyStopped, resourceActivity, schedule } from '@nyx/scheduler';
 import { describe, expect, it } from 'vitest';
 import { cachingEnvironment } from '../../src/environment.ts';
 import type { ClusterState } from '../../src/replicated/state/cluster-state.ts';
@@ -79,13 +79,13 @@ describe('the operation history', () => {
           plan,
           membership: null,
         } as unknown as Parameters<typeof resourceStatuses>[0]);
-        const [simulated] = describeStatus(model).resources;
-        assert(status !== undefined && simulated?.kind === 'primitive', 'web is in the status and the simulation');
+        const [simulated] = resourceActivity(model);
+        assert(status !== undefined && simulated !== undefined, 'web is in the status and the simulation');
         const planned = plan.assignment.resources[0];
         expect(status.activeOn, label).toEqual(planned?.currentNodes);
-        expect(status.activeOn, label).toEqual(simulated.nodes);
+        expect(status.activeOn, label).toEqual(simulated.activeOn);
         expect(status.state === 'stopped' || status.state === 'blocked', label).toBe(simulated.role === 'Stopped');
-        if (simulated.failed) expect(status.state, label).toBe('failed');
+        if (simulated.failure && !simulated.failure.ignored) expect(status.state, label).toBe('failed');
         for (const { node, history, state: instanceState } of state.instances) {
           if (hasSurelyStopped(history))
             expect([instanceState, status.activeOn.includes(node)], label).toEqual(['stopped', false]);

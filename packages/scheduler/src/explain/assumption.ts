@@ -1,40 +1,35 @@
-/** Parses a `what-if` assumption such as `node nyx-primary down` and applies it to the cluster model. */
+/** Parses a `what-if` assumption such as `node nyx-primary down`. A {@link Predictor} applies it. */
 
-import { NyxError, nearestWord, parseDurationMs, t } from '@nyx/foundation';
+import { NyxError, nearestWord, t } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
-import type { ConstraintsModel } from '../model/constraint.ts';
-import { GENERATED } from '../model/generated-constraints.ts';
-import { type ClusterOptions, DEFAULT_OPTIONS } from '../model/options.ts';
-import { changeResource, configuredTree } from '../model/resource-tree.ts';
-import { INFINITY, parseScore } from '../model/score.ts';
-import { withPresentSettings } from '../settings/present-settings.ts';
-import { inject } from '../simulate/inject.ts';
+import { configuredTree } from '../model/resource-tree.ts';
 import type { Injection } from '../simulate/injection.ts';
-import { findPrimitive, requireNode, unknownName } from '../simulate/model-names.ts';
+import { findPrimitive, requireNode, requirePrimitive, unknownName } from '../simulate/model-names.ts';
 import { readOperationResult } from './operation-result.ts';
-import { nameInModel } from './setting-names.ts';
 import { operationWords } from './words.ts';
 
-/** The model with an assumption applied, and a sentence that describes the assumption. */
-export interface Assumed {
-  readonly model: ClusterModel;
-  readonly sentence: string;
-  /** Absent if the assumption changes only the configuration. */
-  readonly injection?: Injection;
+/** A hypothetical change of the configuration. The `resource` of a setting is `null` for the whole cluster. */
+export type AssumedEdit =
+  | { readonly kind: 'setting'; readonly resource: string | null; readonly name: string; readonly value: string }
+  | { readonly kind: 'constraint-removal'; readonly id: string };
+
+/** A hypothetical event or command. */
+export type AssumedEvent = Injection | { readonly kind: 'move'; readonly resource: string; readonly node: string };
+
+export interface Assumptions {
+  /** These take effect before the events. */
+  readonly edits: readonly AssumedEdit[];
+  readonly events: readonly AssumedEvent[];
 }
+
+type Reading = readonly [assumption: AssumedEdit | AssumedEvent, sentence: string];
 
 interface Form {
   /** The syntax of the assumption, as shown in help and error messages. */
   readonly usage: string;
   readonly pattern: RegExp;
-  readonly apply: (model: ClusterModel, words: Readonly<Record<string, string>>) => Assumed;
+  readonly read: (model: ClusterModel, words: Readonly<Record<string, string>>) => Reading;
 }
-
-const injected = (model: ClusterModel, injection: Injection, sentence: string): Assumed => ({
-  model: inject(model, [injection]),
-  sentence,
-  injection,
-});
 
 const NODE_STATES = {
   up: ['up', (node: string) => t`${node} is online with no resources running yet`],
@@ -54,73 +49,82 @@ const FORMS: readonly Form[] = [
   {
     usage: `node NODE ${Object.keys(NODE_STATES).join('|')}`,
     pattern: /^node (?<node>\S+) (?<state>\S+)$/,
-    apply: (model, { node = '', state = '' }) => {
+    read: (_, { node = '', state = '' }) => {
       const known = NODE_STATES[state as keyof typeof NODE_STATES];
       if (!known) throw unknownWord(t`node state`, state, Object.keys(NODE_STATES));
-      return injected(model, { kind: 'node', node, state: known[0] }, known[1](node));
+      return [{ kind: 'node', node, state: known[0] }, known[1](node)];
     },
   },
   {
     usage: 'RESOURCE failed on NODE',
     pattern:
       /^(?:resource )?(?<resource>\S+)(?: (?<operation>start|stop|monitor|promote|demote))? failed on (?<node>\S+)$/,
-    apply: (model, { resource = '', operation = 'monitor', node = '' }) =>
-      assumeFailure(model, resource, operation, node),
+    read: (model, { resource = '', operation = 'monitor', node = '' }) => readFailure(model, resource, operation, node),
   },
   {
     usage: 'cleanup RESOURCE [on NODE]',
     pattern: /^cleanup (?<resource>\S+)(?: on (?<node>\S+))?$/,
-    apply: (model, { resource = '', node }) =>
-      injected(
-        model,
-        { kind: 'cleanup', resource, ...(node === undefined ? {} : { node }) },
-        node === undefined
-          ? t`the failures of ${resource} are cleared`
-          : t`the failures of ${resource} on ${node} are cleared`,
-      ),
+    read: (_, { resource = '', node }) =>
+      node === undefined
+        ? [{ kind: 'cleanup', resource }, t`the failures of ${resource} are cleared`]
+        : [{ kind: 'cleanup', resource, node }, t`the failures of ${resource} on ${node} are cleared`],
   },
   {
     usage: 'move RESOURCE to NODE',
     pattern: /^move (?<resource>\S+) to (?<node>\S+)$/,
-    apply: (model, { resource = '', node = '' }) => assumeMove(model, resource, node),
+    read: (model, { resource = '', node = '' }) => [
+      { kind: 'move', resource, node },
+      isPromotable(model, resource)
+        ? t`${resource} is requested to be promoted on ${node}`
+        : t`${resource} is requested to run on ${node}`,
+    ],
   },
   {
     usage: 'remove constraint ID',
     pattern: /^remove (?:constraint )?(?<id>.+)$/,
-    apply: (model, { id = '' }) => removeConstraint(model, id),
+    read: (_, { id = '' }) => [{ kind: 'constraint-removal', id }, t`constraint ${id} is removed`],
   },
   {
     usage: 'set RESOURCE|NODE|cluster NAME=VALUE',
     pattern: /^set (?<owner>\S+) (?<name>[^\s=]+)=(?<value>.*)$/,
-    apply: (model, { owner = '', name = '', value = '' }) => setValue(model, owner, name, value),
+    read: (model, { owner = '', name = '', value = '' }) => [
+      owner !== 'cluster' && model.nodes.some((node) => node.name === owner)
+        ? { kind: 'attribute', node: owner, name, value }
+        : { kind: 'setting', resource: owner === 'cluster' ? null : owner, name, value },
+      t`${name} of ${owner} is ${value}`,
+    ],
   },
   {
     usage: 'unset NODE NAME',
     pattern: /^unset (?<node>\S+) (?<name>\S+)$/,
-    apply: (model, { node = '', name = '' }) =>
-      injected(model, { kind: 'attribute', node, name, value: null }, t`${node} has no attribute ${name}`),
+    read: (_, { node = '', name = '' }) => [
+      { kind: 'attribute', node, name, value: null },
+      t`${node} has no attribute ${name}`,
+    ],
   },
   {
     usage: 'utilization RESOURCE|NODE NAME=NUMBER',
     pattern: /^utilization (?<of>\S+) (?<name>[^\s=]+)=(?<value>-?\d{1,9})$/,
-    apply: (model, { of = '', name = '', value = '' }) =>
-      injected(model, { kind: 'utilization', of, name, value: Number(value) }, t`${name} of ${of} is ${value}`),
+    read: (_, { of = '', name = '', value = '' }) => [
+      { kind: 'utilization', of, name, value: Number(value) },
+      t`${name} of ${of} is ${value}`,
+    ],
   },
   {
     usage: 'OP@NODE=CODE',
     pattern: /^(?<text>[^\s@]+@\S+)$/,
-    apply: (model, { text = '' }) =>
-      injected(model, { kind: 'operation', ...readOperationResult(text) }, t`the operation result is ${text}`),
+    read: (_, { text = '' }) => [
+      { kind: 'operation', ...readOperationResult(text) },
+      t`the operation result is ${text}`,
+    ],
   },
   {
     usage: 'quorum lost|gained',
     pattern: /^quorum (?<state>lost|gained)$/,
-    apply: (model, { state }) =>
-      injected(
-        model,
-        { kind: 'quorum', quorate: state === 'gained' },
-        state === 'gained' ? t`this partition has quorum` : t`this partition has no quorum`,
-      ),
+    read: (_, { state }) => [
+      { kind: 'quorum', quorate: state === 'gained' },
+      state === 'gained' ? t`this partition has quorum` : t`this partition has no quorum`,
+    ],
   },
 ];
 
@@ -128,33 +132,50 @@ const FORMS: readonly Form[] = [
 export const ASSUMPTION_FORMS: readonly string[] = FORMS.map(({ usage }) => usage);
 
 /**
- * Applies the assumptions to the model in order. Throws `NYX_SCHEDULER_ASSUMPTION` if an assumption cannot be parsed,
- * and `NYX_CLUSTER_UNKNOWN_*` if it uses a name that is not in the model.
+ * Returns the assumptions, and a sentence for each. Throws `NYX_SCHEDULER_ASSUMPTION` if one cannot be parsed, and
+ * `NYX_CLUSTER_UNKNOWN_*` if it uses a name that is not in the model.
  */
-export function assume(
+export function readAssumptions(
   model: ClusterModel,
-  assumptions: readonly string[],
-): { readonly model: ClusterModel; readonly sentences: readonly string[]; readonly injections: readonly Injection[] } {
-  let changed = withPresentSettings(model);
-  const injections: Injection[] = [];
-  const sentences = assumptions.map((text) => {
-    const assumed = assumeOne(changed, text.trim().replace(/\s+/g, ' '));
-    changed = assumed.model;
-    if (assumed.injection) injections.push(assumed.injection);
-    return assumed.sentence;
-  });
-  return { model: changed, sentences, injections };
+  texts: readonly string[],
+): Assumptions & { readonly sentences: readonly string[] } {
+  const readings = texts.map((text) => readOne(model, text.trim().replace(/\s+/g, ' ')));
+  const edits: AssumedEdit[] = [];
+  const events: AssumedEvent[] = [];
+  for (const [assumption] of readings) {
+    requireNames(model, assumption);
+    if (assumption.kind === 'setting' || assumption.kind === 'constraint-removal') edits.push(assumption);
+    else events.push(assumption);
+  }
+  return { edits, events, sentences: readings.map(([, sentence]) => sentence) };
 }
 
-function assumeOne(model: ClusterModel, text: string): Assumed {
-  for (const { pattern, apply } of FORMS) {
+function readOne(model: ClusterModel, text: string): Reading {
+  for (const { pattern, read } of FORMS) {
     const match = pattern.exec(text);
-    if (match) return apply(model, match.groups ?? {});
+    if (match) return read(model, match.groups ?? {});
   }
   throw new NyxError('NYX_SCHEDULER_ASSUMPTION', t`"${text}" is not a valid assumption`, {
     data: { text },
     remedy: t`Use one of: ${ASSUMPTION_FORMS.join('; ')}.`,
   });
+}
+
+function requireNames(model: ClusterModel, assumption: Reading[0]): void {
+  const nodes = model.nodes.map(({ name }) => name);
+  const resources = model.resources.flatMap(configuredTree).map(({ id }) => id);
+  const constraints = Object.values(model.constraints).flatMap((section: readonly { readonly id: string }[]) =>
+    section.map(({ id }) => id),
+  );
+  if ('node' in assumption && assumption.node !== undefined) requireNode(model, assumption.node);
+  if (assumption.kind === 'operation' || assumption.kind === 'cleanup') requirePrimitive(model, assumption.resource);
+  if (assumption.kind === 'utilization' && !nodes.includes(assumption.of)) requirePrimitive(model, assumption.of);
+  if (assumption.kind === 'move' && !resources.includes(assumption.resource))
+    throw unknownName('resource', assumption.resource, resources);
+  if (assumption.kind === 'setting' && assumption.resource !== null && !resources.includes(assumption.resource))
+    throw unknownName('resource or node', assumption.resource, [...resources, ...nodes, 'cluster']);
+  if (assumption.kind === 'constraint-removal' && !constraints.includes(assumption.id))
+    throw unknownName('constraint', assumption.id, constraints);
 }
 
 function unknownWord(what: string, word: string, known: readonly string[]): NyxError {
@@ -165,109 +186,19 @@ function unknownWord(what: string, word: string, known: readonly string[]): NyxE
   });
 }
 
-/** Injects a failed operation: a monitor returns "not running", any other operation a generic error. */
-function assumeFailure(model: ClusterModel, resource: string, operation: string, node: string): Assumed {
+/** A failed monitor returns "not running", and any other operation a generic error. */
+function readFailure(model: ClusterModel, resource: string, operation: string, node: string): Reading {
   const monitors = findPrimitive(model, resource)?.primitive.operations ?? [];
   const intervalMs = monitors.find((each) => each.name === operation && each.intervalMs > 0)?.intervalMs ?? 0;
   const exitCode = operation === 'monitor' ? 7 : 1;
-  return injected(
-    model,
+  return [
     { kind: 'operation', resource, operation, intervalMs, node, exitCode },
     t`${operationWords(operation)} of ${resource} failed on ${node}`,
-  );
+  ];
 }
 
-function assumeMove(model: ClusterModel, resource: string, node: string): Assumed {
-  requireNode(model, node);
-  requireConfigured(model, resource);
-  // Moving a promotable clone moves only the promoted role. Its instances already run on every allowed node.
-  const clone = model.resources.find((each) => configuredTree(each).some(({ id }) => id === resource));
-  const isPromotable = clone?.kind === 'clone' && clone.meta.promotable === 'true';
-  const role = isPromotable ? { role: 'Promoted' as const } : {};
-  const location = { ...GENERATED.move(resource), resource, ...role, node, score: INFINITY };
-  const { constraints } = model;
-  const others = constraints.locations.filter(({ id }) => id !== location.id);
-  return {
-    model: { ...model, constraints: { ...constraints, locations: [...others, location] } },
-    sentence: isPromotable
-      ? t`${resource} is requested to be promoted on ${node}`
-      : t`${resource} is requested to run on ${node}`,
-  };
-}
-
-function requireConfigured(model: ClusterModel, resource: string): void {
-  const known = model.resources.flatMap(configuredTree).map(({ id }) => id);
-  if (!known.includes(resource)) throw unknownName('resource', resource, known);
-}
-
-function removeConstraint(model: ClusterModel, id: string): Assumed {
-  const { constraints } = model;
-  const known = Object.values(constraints).flatMap((section: readonly { readonly id: string }[]) =>
-    section.map((constraint) => constraint.id),
-  );
-  if (!known.includes(id)) throw unknownName('constraint', id, known);
-  const others = <Constraint extends { readonly id: string }>(section: readonly Constraint[]): readonly Constraint[] =>
-    section.filter((constraint) => constraint.id !== id);
-  const changed: ConstraintsModel = {
-    locations: others(constraints.locations),
-    colocations: others(constraints.colocations),
-    orders: others(constraints.orders),
-  };
-  return { model: { ...model, constraints: changed }, sentence: t`constraint ${id} is removed` };
-}
-
-function setValue(model: ClusterModel, owner: string, name: string, value: string): Assumed {
-  const sentence = t`${name} of ${owner} is ${value}`;
-  if (owner === 'cluster') return { model: withOption(model, name, value), sentence };
-  if (model.nodes.some((node) => node.name === owner)) {
-    return injected(model, { kind: 'attribute', node: owner, name, value }, sentence);
-  }
-  const resources = model.resources.flatMap(configuredTree).map(({ id }) => id);
-  if (!resources.includes(owner)) {
-    throw unknownName('resource or node', owner, [...resources, ...model.nodes.map((node) => node.name), 'cluster']);
-  }
-  const changed = changeResource(model, owner, (each) => ({
-    ...each,
-    meta: { ...each.meta, [nameInModel(name)]: value },
-  }));
-  return { model: changed, sentence };
-}
-
-const WORDS: Partial<Readonly<Record<keyof ClusterOptions, readonly string[]>>> = {
-  noQuorumPolicy: ['stop', 'freeze', 'ignore', 'demote'],
-  fencingAction: ['reboot', 'off'],
-  placementStrategy: ['default', 'utilization', 'minimal', 'balanced'],
-  nodeHealthStrategy: ['none', 'migrate-on-red', 'only-green', 'progressive', 'custom'],
-};
-
-/** Converts an option's key in the model (`noQuorumPolicy`) to its configuration name (`no-quorum-policy`). */
-const optionName = (key: string): string =>
-  key.replace(/Ms$/, '').replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
-
-/** Returns the model with the cluster option set. Throws `NYX_SCHEDULER_ASSUMPTION`. */
-function withOption(model: ClusterModel, name: string, text: string): ClusterModel {
-  const keys = Object.keys(DEFAULT_OPTIONS) as (keyof ClusterOptions)[];
-  const key = keys.find((each) => optionName(each) === nameInModel(name));
-  if (key === undefined) throw unknownName('option', name, keys.map(optionName));
-  return { ...model, options: { ...model.options, [key]: readValue(key, name, text) } };
-}
-
-function readValue(key: keyof ClusterOptions, name: string, text: string): boolean | number | string {
-  const refuse = (allowed: string): NyxError =>
-    new NyxError('NYX_SCHEDULER_ASSUMPTION', t`invalid value "${text}" for ${name}`, {
-      data: { text },
-      remedy: t`Valid values: ${allowed}.`,
-    });
-  const words = WORDS[key];
-  if (words) {
-    if (!words.includes(text)) throw refuse(words.join(', '));
-    return text;
-  }
-  if (typeof DEFAULT_OPTIONS[key] === 'boolean') {
-    if (text !== 'true' && text !== 'false') throw refuse(t`true or false`);
-    return text === 'true';
-  }
-  const number = key.endsWith('Ms') ? parseDurationMs(text) : parseScore(text);
-  if (number === null) throw refuse(key.endsWith('Ms') ? t`a duration with a unit` : t`an integer or INFINITY`);
-  return number;
+/** True if the resource is a promotable clone or a part of one. A move then applies to its promoted role. */
+export function isPromotable({ resources }: ClusterModel, resource: string): boolean {
+  const top = resources.find((each) => configuredTree(each).some(({ id }) => id === resource));
+  return top?.kind === 'clone' && top.meta.promotable === 'true';
 }

@@ -1,10 +1,9 @@
 /** Predicts where each resource runs once the cluster has settled, and whether its clients notice the way there. */
-import type { ClusterModel } from '../model/cluster-model.ts';
 import { stripInstance } from '../model/names.ts';
 import { configuredTree } from '../model/resource-tree.ts';
 import { resourceActivity } from '../observe/resource-activity.ts';
 import type { ActionKind } from '../plan/schedule.ts';
-import { type Settled, settle } from '../simulate/settle.ts';
+import type { Settled } from '../simulate/settle.ts';
 
 interface Place {
   readonly node: string;
@@ -51,9 +50,8 @@ const actionsIn = ({ rounds }: Settled): ReadonlySet<string> =>
     ),
   );
 
-/** Compares the settled states of two models, assuming that all actions succeed. Throws like `schedule`. */
-export function predictPlacements(actual: ClusterModel, assumed: ClusterModel): readonly PredictedPlacement[] {
-  const [baseline, outcome] = [settle(actual), settle(assumed)];
+/** Compares the outcome under the assumptions with that without them. */
+export function predictPlacements(baseline: Settled, outcome: Settled): readonly PredictedPlacement[] {
   const [usual, done] = [actionsIn(baseline), actionsIn(outcome)];
   const later = placesIn(outcome);
   return [...placesIn(baseline)].map(([resource, before]) => {

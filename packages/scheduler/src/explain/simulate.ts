@@ -4,18 +4,17 @@
  */
 
 import type { ClusterModel } from '../model/cluster-model.ts';
-import type { GraphAction, GraphEdge, Schedule } from '../plan/schedule.ts';
+import { resourceActivity } from '../observe/resource-activity.ts';
+import type { AssignedRole, GraphAction, GraphEdge, Schedule } from '../plan/schedule.ts';
 import { schedule } from '../schedule.ts';
 import type { Execution } from '../simulate/apply-plan.ts';
 import { requireNode, requirePrimitive } from '../simulate/model-names.ts';
-import { hasWork, settle } from '../simulate/settle.ts';
-import type { ClusterStatus } from '../status/cluster-status.ts';
-import { describeStatus } from '../status/describe-status.ts';
-import { assume } from './assumption.ts';
+import { readAssumptions } from './assumption.ts';
 import { shownScore } from './candidates.ts';
 import { ineffectiveConstraints } from './diagnosis/ineffective-constraints.ts';
 import { PlanIndex } from './diagnosis/plan-index.ts';
 import { readOperationResult } from './operation-result.ts';
+import type { Predictor } from './predictor.ts';
 import type { DescribedEntry } from './reasons.ts';
 import { describeEntry, reasonWords } from './words.ts';
 
@@ -56,58 +55,65 @@ export interface SimulatedTransition {
   readonly scores: readonly SimulatedScore[];
 }
 
+/** The state of a primitive or clone instance (`id:N`). */
+export interface SimulatedResource {
+  readonly resource: string;
+  readonly role: AssignedRole;
+  readonly nodes: readonly string[];
+  /** `null` for a managed resource without a failure. */
+  readonly condition: 'blocked' | 'failed' | 'unmanaged' | null;
+}
+
 export interface Simulation {
   /** One sentence for each assumption. */
   readonly assumed: readonly string[];
-  /** The cluster status after the injections and before any plan. */
-  readonly before: ClusterStatus;
+  /** The resources under the assumptions, before any plan. */
+  readonly before: readonly SimulatedResource[];
   /** One sentence for each constraint that has no effect, with the reason. */
   readonly remarks: readonly string[];
   /** The first plan or, if plans are executed, every non-empty plan. There is always at least one entry. */
   readonly transitions: readonly [SimulatedTransition, ...SimulatedTransition[]];
   /** True if the simulated cluster reached a stable state. `null` if the simulation only computed the first plan. */
   readonly settled: boolean | null;
-  /** The final status of the simulated cluster. `null` if the simulation only computed the first plan. */
-  readonly after: ClusterStatus | null;
+  /** The resources at the end. `null` if the simulation only computed the first plan. */
+  readonly after: readonly SimulatedResource[] | null;
 }
 
 /**
- * Runs a simulation on `model`. Throws `NYX_CLUSTER_UNKNOWN_*` if the request uses a name that is not in the
+ * Runs a simulation. Throws `NYX_CLUSTER_UNKNOWN_*` if the request uses a name that is not in the
  * model, `NYX_SCHEDULER_ASSUMPTION` if it cannot be parsed, and any error that `schedule` throws.
  */
-export function simulate(model: ClusterModel, request: SimulationInput): Simulation {
+export function simulate(cluster: Predictor, request: SimulationInput): Simulation {
+  const { model } = cluster;
   const failures = request.failures.map(readOperationResult);
   for (const { resource, node } of failures) {
     requirePrimitive(model, resource);
     requireNode(model, node);
   }
   for (const node of request.fencingFails) requireNode(model, node);
-  const { model: assumed, sentences } = assume(model, request.assume);
-  const before = describeStatus(assumed);
-  const first = schedule(assumed);
-  const remarks = ineffectiveConstraints(new PlanIndex(assumed, first)).map(({ sentence }) => sentence);
-  if (!request.run || !hasWork(first)) {
-    const after = request.run ? before : null;
-    return {
-      assumed: sentences,
-      before,
-      remarks,
-      transitions: [transition(first, null)],
-      settled: request.run ? true : null,
-      after,
-    };
-  }
-  const end = settle(assumed, { failures, fencingFails: request.fencingFails });
-  const [round, ...later] = end.rounds.map(({ plan, executions }) => transition(plan, executions));
+  const { sentences, ...assumptions } = readAssumptions(model, request.assume);
+  const assumed = cluster.assume(assumptions);
+  const first = schedule(assumed.model);
+  const end = request.run ? assumed.run({ failures, fencingFails: request.fencingFails }) : null;
+  const [round = transition(first, null), ...later] =
+    end?.rounds.map(({ plan, executions }) => transition(plan, executions)) ?? [];
   return {
     assumed: sentences,
-    before,
-    remarks,
-    transitions: round ? [round, ...later] : [transition(first, null)],
-    settled: end.settled,
-    after: describeStatus(end.model),
+    before: resourcesIn(assumed.model),
+    remarks: ineffectiveConstraints(new PlanIndex(assumed.model, first)).map(({ sentence }) => sentence),
+    transitions: [round, ...later],
+    settled: end?.settled ?? null,
+    after: end && resourcesIn(end.model),
   };
 }
+
+const resourcesIn = (model: ClusterModel): readonly SimulatedResource[] =>
+  resourceActivity(model).map(({ resource, role, activeOn, blocked, failure, managed }) => ({
+    resource,
+    role,
+    nodes: activeOn,
+    condition: blocked ? 'blocked' : failure && !failure.ignored ? 'failed' : managed ? null : 'unmanaged',
+  }));
 
 function transition(plan: Schedule, executions: readonly Execution[] | null): SimulatedTransition {
   return {

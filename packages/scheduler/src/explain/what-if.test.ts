@@ -1,14 +1,14 @@
 /** Tests `what-if`: parsing of assumptions, their predicted effects, and error messages. */
 import { describe, expect, it } from 'vitest';
 import { serviceOn, twoNodes } from '../../test/models.ts';
-import { whatIf } from '../index.ts';
+import { modelPredictor, whatIf } from '../index.ts';
 import { ASSUMPTION_FORMS } from './assumption.ts';
 
 const running = twoNodes({ history: serviceOn('nyx-primary') });
 
 describe('what if', () => {
   it('reports where each resource would move', () => {
-    const { assumed, differences } = whatIf(running, ['node nyx-primary standby']);
+    const { assumed, differences } = whatIf(modelPredictor(running), ['node nyx-primary standby']);
     expect(assumed).toEqual(['nyx-primary is in standby']);
     expect(differences).toEqual([
       {
@@ -22,7 +22,10 @@ describe('what if', () => {
   });
 
   it('reports no changes if the assumption has no effect', () => {
-    expect(whatIf(running, ['node nyx-secondary standby'])).toMatchObject({ differences: [], changes: [] });
+    expect(whatIf(modelPredictor(running), ['node nyx-secondary standby'])).toMatchObject({
+      differences: [],
+      changes: [],
+    });
   });
 
   it.each([
@@ -31,27 +34,36 @@ describe('what if', () => {
     ['set res_nginx target-role=Stopped', 'none none down'],
     ['set cluster maintenance-mode=true, node nyx-primary lost', 'down down down'],
   ])('reports the impact on each member if %s', (assumptions, impacts) => {
-    expect(whatIf(running, assumptions.split(', ')).placements.map(({ impact }) => impact)).toEqual(impacts.split(' '));
+    expect(whatIf(modelPredictor(running), assumptions.split(', ')).placements.map(({ impact }) => impact)).toEqual(
+      impacts.split(' '),
+    );
   });
 
   it('lists fencing first', () => {
-    expect(whatIf(running, ['node nyx-primary lost']).changes[0]).toBe('fence nyx-primary (reboot)');
+    expect(whatIf(modelPredictor(running), ['node nyx-primary lost']).changes[0]).toBe('fence nyx-primary (reboot)');
   });
 
   it('combines several assumptions', () => {
-    const { differences } = whatIf(running, ['node nyx-primary standby', 'node nyx-secondary  standby']);
+    const { differences } = whatIf(modelPredictor(running), [
+      'node nyx-primary standby',
+      'node nyx-secondary  standby',
+    ]);
     expect(differences).toEqual([
       { resource: 'nyx-service', before: 'on nyx-primary', after: 'nowhere', runsBefore: true, runsAfter: false },
     ]);
   });
 
   it('supports failures, moves, resource settings and cluster options', () => {
-    expect(whatIf(running, ['res_ip failed on nyx-primary']).changes).toContain('recover res_ip on nyx-primary');
-    expect(whatIf(running, ['move nyx-service to nyx-secondary']).differences).toHaveLength(1);
-    expect(whatIf(running, ['set nyx-service target-role=Stopped']).differences[0]?.after).toBe('nowhere');
+    expect(whatIf(modelPredictor(running), ['res_ip failed on nyx-primary']).changes).toContain(
+      'recover res_ip on nyx-primary',
+    );
+    expect(whatIf(modelPredictor(running), ['move nyx-service to nyx-secondary']).differences).toHaveLength(1);
+    expect(whatIf(modelPredictor(running), ['set nyx-service target-role=Stopped']).differences[0]?.after).toBe(
+      'nowhere',
+    );
     const optIn = ['set cluster symmetric-cluster=false', 'node nyx-primary standby'];
-    expect(whatIf(running, optIn).differences[0]?.after).toBe('nowhere');
-    expect(whatIf(running, ['quorum lost']).differences[0]?.after).toBe('nowhere');
+    expect(whatIf(modelPredictor(running), optIn).differences[0]?.after).toBe('nowhere');
+    expect(whatIf(modelPredictor(running), ['quorum lost']).differences[0]?.after).toBe('nowhere');
   });
 
   it.each([
@@ -67,6 +79,6 @@ describe('what if', () => {
     ['remove constraint x', 'there is no constraint "x"', 'Use an existing name (none is configured).'],
     ['the moon falls', '"the moon falls" is not a valid assumption', `Use one of: ${ASSUMPTION_FORMS.join('; ')}.`],
   ])('rejects "%s" and suggests a fix', (text, message, remedy) => {
-    expect(() => whatIf(running, [text])).toThrow(expect.objectContaining({ message, remedy }));
+    expect(() => whatIf(modelPredictor(running), [text])).toThrow(expect.objectContaining({ message, remedy }));
   });
 });

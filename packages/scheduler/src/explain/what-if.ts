@@ -1,36 +1,46 @@
-/** Implements `what-if`: compares the plan under a set of assumptions with the plan for the actual cluster state. */
+/** Implements `what-if`: compares what the cluster would do under a set of assumptions with what it does without them. */
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { Schedule } from '../plan/schedule.ts';
 import { schedule } from '../schedule.ts';
-import { withPresentSettings } from '../settings/present-settings.ts';
-import { assume } from './assumption.ts';
+import type { Settled } from '../simulate/settle.ts';
+import { readAssumptions } from './assumption.ts';
 import { membersOf } from './members.ts';
 import { predictPlacements } from './predicted-placements.ts';
+import type { Predictor } from './predictor.ts';
 import type { WhatIfAnswer } from './reasons.ts';
 import { changeWords, describeEntry, nextWords, reasonWords, runsAfterPlan } from './words.ts';
 
-/**
- * Returns what the cluster would do under the assumptions. See `assumption.ts` for their syntax and the errors thrown.
- */
-export function whatIf(written: ClusterModel, assumptions: readonly string[]): WhatIfAnswer {
-  const model = withPresentSettings(written);
-  const { model: assumed, sentences } = assume(model, assumptions);
-  const before = schedule(model);
-  const after = schedule(assumed);
+/** Follows all plans until the cluster is idle. See `assumption.ts` for the syntax of `texts`, and the errors thrown. */
+export function whatIf(cluster: Predictor, texts: readonly string[]): WhatIfAnswer {
+  const { sentences, ...assumptions } = readAssumptions(cluster.model, texts);
+  const assumed = cluster.assume(assumptions);
+  const [baseline, outcome] = [cluster.assume({ edits: [], events: [] }).run({}), assumed.run({})];
+  const [before, after] = [lastChangeOf(baseline), lastChangeOf(outcome)];
+  const idle = schedule(outcome.model);
+  // An entry that only an earlier plan blocks has merely waited.
+  const entries = [
+    ...outcome.rounds.flatMap(({ plan }) => plan.summary.filter(({ blocked }) => !blocked)),
+    ...idle.summary.filter(({ blocked }) => blocked),
+  ];
+  const summary = [...new Map(entries.map((entry) => [changeWords(entry), entry])).values()];
   return {
     assumed: sentences,
-    differences: topResources(before, after).flatMap((resource) => difference(resource, before, after, model)),
-    placements: predictPlacements(model, assumed),
-    lostNodes: assumed.nodes.filter(({ presence }) => presence === 'lost').map(({ name }) => name),
+    differences: topResources(before, after).flatMap((resource) => difference(resource, before, after, cluster.model)),
+    placements: predictPlacements(baseline, outcome),
+    lostNodes: assumed.model.nodes.filter(({ presence }) => presence === 'lost').map(({ name }) => name),
     services: null,
     obstacle: null,
     uncertain: false,
     witness: null,
-    changes: after.summary.map(changeWords),
-    summary: after.summary.map(describeEntry),
-    blocked: after.blocked.map(({ resource, reason }) => ({ resource, sentence: reasonWords(reason) })),
+    changes: summary.map(changeWords),
+    summary: summary.map(describeEntry),
+    blocked: idle.blocked.map(({ resource, reason }) => ({ resource, sentence: reasonWords(reason) })),
   };
 }
+
+/** Returns the last plan that changes anything. It has the final placement, and the reasons for it. */
+const lastChangeOf = ({ rounds, model }: Settled): Schedule =>
+  rounds.findLast(({ plan }) => plan.summary.some(({ blocked }) => !blocked))?.plan ?? schedule(model);
 
 const topResources = (...plans: readonly Schedule[]): readonly string[] => [
   ...new Set(plans.flatMap((plan) => plan.assignment.resources.map(({ top }) => top))),

@@ -63,7 +63,13 @@ const hasFenceDevice = ({ model, slots }: LocatedCluster): boolean =>
   slots.some(({ slot }) => isFenceDevice(slot.primitive)) ||
   model.history.some(({ agent, operations }) => agent && operations.length > 0 && isFenceDevice({ agent }));
 
-export function observeNodes(located: LocatedCluster): Observation['nodes'] {
+/** Returns the names of the nodes that must be fenced, or that are lost in a cluster without fencing. */
+export function uncleanNodes(model: ClusterModel): readonly string[] {
+  const nodes = observeNodes(locate(model));
+  return model.nodes.flatMap(({ name, presence }) => (presence === 'lost' || nodes.get(name)?.fencing ? name : []));
+}
+
+function observeNodes(located: LocatedCluster): Observation['nodes'] {
   const { model, slots } = located;
   const byNode = new Map<string, NodeFindings>();
   const note = ({ node }: Report, findings: NodeFindings) =>

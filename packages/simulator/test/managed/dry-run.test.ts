@@ -5,6 +5,7 @@ import {
   dryRunCommand,
   fencingOperations,
   predictRefusal,
+  statePredictor,
   whatIfQuestion,
 } from '@nyx/crm/core';
 import { whatIf } from '@nyx/scheduler';
@@ -343,10 +344,12 @@ describe('what-if with a promotable resource', () => {
     const core = cluster.core(nodes.find((node) => !lost.includes(node)) ?? '');
     const question = whatIfQuestion(
       core,
-      core.schedulerModel() ?? expect.unreachable(),
       lost.map((node) => `node ${node} lost`),
     );
-    const { placements } = whatIf(question.model, question.assumptions);
+    const { placements } = whatIf(
+      statePredictor(core.dryRunBasis(), cluster.cluster.environment),
+      question.assumptions,
+    );
     expect(placements.map((each) => each.impact)).toEqual(Array(4).fill(impact));
     cluster.kill(...lost);
     cluster.runFor(30_000);

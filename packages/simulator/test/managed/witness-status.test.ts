@@ -1,6 +1,6 @@
 /** Tests that the status, the alerts and `what-if` tell the truth about a cluster with a witness. */
-import { reportingOf, whatIfQuestion } from '@nyx/crm/core';
-import { assert, ERROR_CATALOGUE } from '@nyx/foundation';
+import { reportingOf, statePredictor, whatIfQuestion } from '@nyx/crm/core';
+import { ERROR_CATALOGUE } from '@nyx/foundation';
 import { whatIf } from '@nyx/scheduler';
 import { describe, expect, it } from 'vitest';
 import { type DocumentTerms, WITNESS } from '../../src/managed/world/documents.ts';
@@ -247,10 +247,10 @@ describe('alerts with a witness', () => {
 
 describe('what-if with a witness', () => {
   function ask(scene: Scene, ...assumptions: string[]) {
-    const model = scene.core('node-1').schedulerModel();
-    assert(model, 'node-1 has no model');
-    const question = whatIfQuestion(scene.core('node-1'), model, assumptions);
-    return question.complete(whatIf(question.model, question.assumptions));
+    const core = scene.core('node-1');
+    const question = whatIfQuestion(core, assumptions);
+    const cluster = statePredictor(core.dryRunBasis(), scene.cluster.environment);
+    return question.complete(whatIf(cluster, question.assumptions));
   }
 
   const setups: Readonly<Record<string, Partial<DocumentTerms>>> = {

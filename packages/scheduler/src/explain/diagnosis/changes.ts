@@ -317,7 +317,13 @@ function nonInterleavedCauses(
   return [
     plainCause(
       t`the ordering of ${first.id} and ${then.id} applies to all instances because interleave is not true; with interleave=true on both, only ${listed([...new Set(touched)])} would be affected`,
-      { remedy: remedy({ assumption: `set ${first.id} interleave=true and set ${then.id} interleave=true` }) },
+      {
+        remedy: remedy({
+          assumption: [first, then]
+            .map(({ id }) => `set ${id} ${lookup.cloneOptionOf(id, 'interleave')}=true`)
+            .join(' and '),
+        }),
+      },
     ),
   ];
 }

@@ -97,7 +97,7 @@ function banCause({ id, resource, role, origin }: LocationConstraint, node: stri
       remedy: remedy({
         instructions: t`if the agent set the ban, first fix the problem that it logged on ${node}`,
         command: `cleanup ${resource}`,
-        assumption: `remove constraint ${id}`,
+        assumption: `cleanup ${resource}`,
       }),
     });
   }

@@ -325,7 +325,7 @@ export function whyNotPromoted(lookup: PlanIndex, clone: string, node: string): 
 function neverPromoted(lookup: PlanIndex, resource: string): Cause {
   const id = lookup.cloneOf(resource)?.id;
   return plainCause(t`${resource} is never promoted because it does not have promotable=true`, {
-    remedy: id === undefined ? null : remedy({ assumption: `set ${id} promotable=true` }),
+    remedy: id === undefined || lookup.model.overrides ? null : remedy({ assumption: `set ${id} promotable=true` }),
   });
 }
 

@@ -99,6 +99,12 @@ export class PlanIndex {
     return this.model.overrides === undefined ? setting : nameInFile(setting);
   }
 
+  /** Returns the name by which `what-if set` changes an option of the clone. `nyx.yaml` has it under `clone` or `promotable`. */
+  cloneOptionOf(clone: string, option: string): string {
+    if (this.model.overrides === undefined) return option;
+    return `${this.isPromotable(clone) ? 'promotable' : 'clone'}.${nameInFile(option)}`;
+  }
+
   node(name: string): NodeModel | undefined {
     return this.model.nodes.find((each) => each.name === name);
   }

@@ -85,7 +85,7 @@ export function unmanaged(lookup: PlanIndex, resource: string): readonly Cause[]
 
 /** Returns the cause "the cluster is in maintenance mode". */
 export function clusterMaintenance({ model }: PlanIndex): Cause {
-  const assumption = 'set cluster maintenance-mode=false';
+  const assumption = `set cluster ${model.overrides ? 'maintenance' : 'maintenance-mode'}=false`;
   const override = model.overrides?.find(
     ({ kind, node, resource }) => kind === 'maintenance' && (node ?? resource) === null,
   );

@@ -32,7 +32,7 @@ export function notAllowed({ model }: PlanIndex, { resource, top }: ResourceAssi
       t`the cluster runs a resource only where a constraint allows it (${setting}), and none allows ${stripInstance(resource)} on ${listed(nodes)}`,
     remedy: remedy({
       command: `constraint add locate ${top} prefer ${node}`,
-      assumption: 'set cluster symmetric-cluster=true',
+      assumption: model.overrides ? 'set cluster placement.opt-in=false' : 'set cluster symmetric-cluster=true',
     }),
     behind: [],
     isEverywhere: true,
@@ -119,7 +119,10 @@ export function enoughInstances(lookup: PlanIndex, { resource, top }: ResourceAs
   const max = clone?.meta['clone-max'];
   const limit = max === undefined ? '' : t` (${lookup.nameOf('clone-max')} is ${max})`;
   return plainCause(t`${top} already has its maximum number of instances${limit}`, {
-    remedy: max === undefined ? null : remedy({ assumption: `set ${top} clone-max=${Number(max) + 1}` }),
+    remedy:
+      max === undefined
+        ? null
+        : remedy({ assumption: `set ${top} ${lookup.cloneOptionOf(top, 'clone-max')}=${Number(max) + 1}` }),
     isOutscored: true,
   });
 }

@@ -1,0 +1,43 @@
+/** Applies the changes of the configuration that `what-if` assumes. */
+import { NyxError, t } from '@nyx/foundation';
+import type { AssumedEdit } from '@nyx/scheduler';
+import { editDocument } from '../document/edit-document.ts';
+import { readConfiguration } from '../read-configuration.ts';
+import { applyEntryChange } from './apply-change.ts';
+import { valueText } from './constraint-syntax.ts';
+
+/**
+ * Returns the document with the edits. A resource's setting is named as in `nyxctl resource set`, and one of the cluster by its path,
+ * such as `defaults.without-quorum`. Throws a `NyxError` if the result is not a valid configuration.
+ */
+export function withAssumedEdits(document: string, edits: readonly AssumedEdit[]): string {
+  let text = document;
+  // A removal changes the numbers of the later constraints.
+  const removed = new Set(edits.flatMap((edit) => (edit.kind === 'constraint-removal' ? edit.id : [])));
+  for (const id of [...removed].sort((left, right) => Number(right) - Number(left)))
+    text = applyEntryChange(text, { noun: 'constraint', remove: id });
+  for (const edit of edits) {
+    if (edit.kind !== 'setting') continue;
+    const { resource: id, name, value } = edit;
+    text =
+      id === null
+        ? editDocument(text, [{ type: 'set', path: clusterPath(name), text: valueText(value) }])
+        : applyEntryChange(text, { noun: 'resource', verb: 'set', id, set: { [name]: value } });
+  }
+  const reading = readConfiguration(text, '');
+  const error = !reading.ok && reading.errors.find(({ severity }) => severity === 'error');
+  if (!error) return text;
+  throw new NyxError(error.code, t`the assumed configuration is not valid: ${error.message}`, { remedy: error.remedy });
+}
+
+/** The other sections do not affect the placement. Some have secrets, which an error message must not show to a viewer. */
+const CLUSTER_SECTIONS = ['defaults', 'placement', 'maintenance', 'time-zone'];
+
+function clusterPath(name: string): readonly string[] {
+  const path = name.split('.');
+  if (CLUSTER_SECTIONS.includes(path[0] ?? '')) return path;
+  throw new NyxError('NYX_SCHEDULER_ASSUMPTION', t`what-if cannot set "${name}" for the cluster`, {
+    data: { text: name },
+    remedy: t`Give the path of a setting in nyx.yaml, such as defaults.without-quorum. It starts with one of: ${CLUSTER_SECTIONS.join(', ')}.`,
+  });
+}
