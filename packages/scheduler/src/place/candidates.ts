@@ -3,9 +3,9 @@
 import { addScores } from '../model/score.ts';
 import type { Ban, Candidate, Preference } from '../plan/comparison.ts';
 import type { Decision } from './decide.ts';
-import type { Fit } from './fit.ts';
+import { type Context, type Fit, firstShortage } from './fit.ts';
 import type { Outcome } from './forecast.ts';
-import type { Unit } from './placeable.ts';
+import type { Placeable, Unit } from './placeable.ts';
 
 /** What remains of a decision. The forecasts for the other nodes would take much memory. */
 export interface Choice extends Pick<Decision, 'chosen' | 'optionalMove'> {
@@ -15,7 +15,10 @@ export interface Choice extends Pick<Decision, 'chosen' | 'optionalMove'> {
   readonly candidates: readonly (readonly Candidate[])[];
 }
 
-export function choiceOf({ members }: Unit, { fits, forecasts, chosen, lostBy, optionalMove }: Decision): Choice {
+export function choiceOf(context: Context, placeable: Placeable, unit: Unit, decision: Decision): Choice {
+  const { fits, forecasts, chosen, lostBy, optionalMove } = decision;
+  const { members } = unit;
+  const isComplete = chosen?.running === members.length;
   const outcomesOn: (readonly Outcome[] | undefined)[] = fits.map(() => undefined);
   for (const { fit, outcomes } of forecasts) outcomesOn[fit.node.index] = outcomes;
   const candidates = members.map((): Candidate[] => []);
@@ -30,8 +33,12 @@ export function choiceOf({ members }: Unit, { fits, forecasts, chosen, lostBy, o
       score: preferences.reduce((sum, each) => addScores(sum, each.score), 0),
       lostBy: lostBy.get(node) ?? null,
     };
+    // A broken link hides whether the unit would fit, and may only follow from that.
+    const isHidden = !isComplete && fit.obstacles.some(({ kind }) => kind === 'colocation');
+    const shortage = isHidden ? firstShortage(context, placeable, unit, node, members.length) : null;
     candidates.forEach((own, member) => {
-      own.push(member < running ? candidate : { ...candidate, bans: bansOf(fit, member) });
+      const hidden = shortage?.member === member ? [{ kind: 'utilization', source: shortage.capacity } as const] : NONE;
+      own.push(member < running ? candidate : { ...candidate, bans: [...bansOf(fit, member), ...hidden] });
     });
   }
   return { chosen, optionalMove, expected: (chosen && outcomesOn[chosen.node.index]?.slice(1)) ?? [], candidates };

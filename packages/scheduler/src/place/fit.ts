@@ -211,7 +211,7 @@ const banned = (ban: Ban): Rating => ({ bans: [ban], preferences: [] });
  * Finds the first of the leading `count` members for which the node has no room. A member that is new to the node also leaves room
  * for those of its priority that wait there, and for all of them if it relies on a retry.
  */
-function firstShortage(
+export function firstShortage(
   { allocation, ranks, retries }: Context,
   placeable: Placeable,
   { members }: Unit,

@@ -61,7 +61,7 @@ export function place(
     const decider = new Decider(context, mayMove);
     const choices = new Map<Unit, Choice>();
     for (const [placeable, { units }] of decisionOrder.ranks) {
-      for (const unit of units) choices.set(unit, choiceOf(unit, decider.decide(placeable, unit)));
+      for (const unit of units) choices.set(unit, choiceOf(context, placeable, unit, decider.decide(placeable, unit)));
     }
     withdrawUnfounded(context, choices);
     return { context, choices };
@@ -110,7 +110,7 @@ function withdrawUnfounded(context: Context, choices: Map<Unit, Choice>): void {
       if (!choice?.chosen || brokenLinks(context, placeable, unit, choice.chosen.node).length === 0) continue;
       allocation.set(placeable, unit, null);
       const fits = context.nodes.map((node) => fitOn(context, placeable, unit, node));
-      choices.set(unit, choiceOf(unit, { fits, forecasts: [], chosen: null, lostBy: new Map(), optionalMove: null }));
+      choices.set(unit, choiceOf(context, placeable, unit, { fits, forecasts: [], chosen: null, lostBy: new Map(), optionalMove: null }));
       for (const { dependent } of links.toDependents(placeable)) doubtful.add(dependent);
     }
   }

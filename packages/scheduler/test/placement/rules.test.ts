@@ -1,6 +1,6 @@
 /** Tests the rules of placement that `docs/reference/scheduling.md` states. */
 import { describe, expect, it } from 'vitest';
-import type { MetaAttributes, OrderConstraint, PrimitiveModel } from '../../src/index.ts';
+import { type MetaAttributes, type OrderConstraint, type PrimitiveModel, why } from '../../src/index.ts';
 import {
   ban,
   clone,
@@ -8,6 +8,7 @@ import {
   group,
   locate,
   MUST,
+  modelOf,
   move,
   placed,
   primitive,
@@ -695,6 +696,18 @@ describe('the comparison', () => {
       { node: 'n4', score: 50, preferences: [{ resource: 'web' }], lostBy: { criterion: 'score' } },
     ]);
   });
+});
+
+it('a service that is down has its own obstacle on each node, although its volume is elsewhere', () => {
+  const sketch = {
+    ...LIMITED,
+    resources: [promotable('data'), group('web', ['fs', using('app', 2)]), using('wiki', 2)],
+    now: 'data* fs | data wiki',
+    scores: { data: [5, 5] },
+    constraints: [colocate('web', 'promoted data'), ban('app', 'n1')],
+  };
+  const { reasons } = why(modelOf(sketch), 'web');
+  expect(reasons.map(({ sentence }) => sentence)).toEqual([expect.stringContaining('app on n1'), expect.stringMatching(/n2 .*cpu/)]);
 });
 
 describe('hostile input', () => {
