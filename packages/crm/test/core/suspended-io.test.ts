@@ -15,6 +15,7 @@ const facts = {
   probeProblems: [],
   recoveryAdviceFor: () => null,
   attemptFor: () => null,
+  movesForRoom: () => [],
 } as unknown as HealthFacts;
 const fencing: ProblemDraft = {
   kind: 'fencing',
