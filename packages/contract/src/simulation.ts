@@ -42,7 +42,7 @@ const Resources = Type.Array(
     resource: Type.String({ description: 'A primitive, or a clone instance as `ID:N`.' }),
     role: OneOf('Stopped', 'Started', 'Unpromoted', 'Promoted'),
     nodes: names,
-    condition: Nullable(OneOf('blocked', 'failed', 'unmanaged')),
+    condition: Nullable(OneOf('blocked', 'failed', 'unclean', 'unmanaged')),
   }),
 );
 

@@ -48,7 +48,8 @@ function waitsOf(cluster: ObservedCluster, eager: Plan, patient: Plan): (move: O
   const promising = new Map([...preparations].filter(([, each]) => isPromising(cluster, each)));
   const onSite = Map.groupBy(preparations.values(), siteOf);
   const anywhere = Map.groupBy(promising.values(), topOf);
-  const delays = withFollowers(eager, promising);
+  // Of a chain of starts, the last one says best how long the wait is.
+  const delays = withFollowers(eager, new Map([...promising].reverse()));
   const delayed = Map.groupBy(
     eager.graph.actions.filter(({ id, kind }) => delays.has(id) && bringsUp(kind)),
     ({ resource, node, migrateTarget }) => siteOf({ resource, node: migrateTarget ?? node }),

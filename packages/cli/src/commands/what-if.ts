@@ -10,10 +10,15 @@ import { EXIT, type ExitCode } from '../exit-code.ts';
 import { clusterOfFile, FILE_HELP, FILE_OPTIONS, momentOption } from '../pacemaker/planned-model.ts';
 import { whatIfLines } from '../screens/reason-lines.ts';
 import { assumptionLines, graphDot, simulationLines } from '../screens/simulation-lines.ts';
+import { hangingText } from '../screens/text.ts';
 import { showResult } from '../terminal/output.ts';
+import type { Terminal } from '../terminal/terminal.ts';
 
 const FILE_LIMITS =
   'This answer comes from a file. It cannot know whether Nyx would spare a node after a failed stop or fall back, or which scores the agents would set.';
+
+const limitLines = (file: Predictor | null, { columns, styles }: Terminal): readonly string[] =>
+  file === null ? [] : hangingText('', FILE_LIMITS, columns).map(styles.dim);
 
 /** Each of these options selects the detailed answer. */
 const TRANSITION_OPTIONS: OptionDescriptions = {
@@ -64,8 +69,8 @@ async function showTransitions(
   else if (graph === 'dot') for (const line of graphDot(actions, edges)) terminal.printVerbatim(line);
   else {
     const screen = { scores: options.has('scores'), styles: terminal.styles };
-    for (const line of [...assumptionLines(request, simulation), ...simulationLines(simulation, screen)])
-      terminal.print(line);
+    const lines = [...assumptionLines(request, simulation), ...simulationLines(simulation, screen)];
+    for (const line of [...lines, ...limitLines(file, terminal)]) terminal.print(line);
   }
   return simulation.settled === false ? EXIT.failed : EXIT.done;
 }
@@ -99,7 +104,6 @@ export const whatIfCommand: Command = {
     const { terminal } = context;
     const assumptions = assumptionsIn(given);
     const file = await clusterOfFile(options, terminal);
-    if (file !== null && (assumptions.length > 0 || options.has('run'))) terminal.note(FILE_LIMITS);
     const isDetailed = Object.keys(TRANSITION_OPTIONS).some((name) => options.has(name));
     if (isDetailed || assumptions.length === 0 || (file === null && options.has('at')))
       return showTransitions(context, options, file, assumptions);
@@ -107,6 +111,9 @@ export const whatIfCommand: Command = {
       file === null
         ? await context.api().whatIf(assumptions)
         : (await import('@nyx/scheduler')).whatIf(file, assumptions);
-    return showResult(context, answer, whatIfLines(answer, terminal, options.has('actions')));
+    return showResult(context, answer, [
+      ...whatIfLines(answer, terminal, options.has('actions')),
+      ...limitLines(file, terminal),
+    ]);
   },
 };

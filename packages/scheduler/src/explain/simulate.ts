@@ -4,7 +4,8 @@
  */
 
 import type { ClusterModel } from '../model/cluster-model.ts';
-import { resourceActivity } from '../observe/resource-activity.ts';
+import { uncleanNodes } from '../observe/observe.ts';
+import { type ResourceActivity, resourceActivity } from '../observe/resource-activity.ts';
 import type { AssignedRole, GraphAction, GraphEdge, Schedule } from '../plan/schedule.ts';
 import { schedule } from '../schedule.ts';
 import type { Execution } from '../simulate/apply-plan.ts';
@@ -60,8 +61,8 @@ export interface SimulatedResource {
   readonly resource: string;
   readonly role: AssignedRole;
   readonly nodes: readonly string[];
-  /** `null` for a managed resource without a failure. */
-  readonly condition: 'blocked' | 'failed' | 'unmanaged' | null;
+  /** `unclean` if its node is lost or must be fenced. `null` for a healthy, managed resource. */
+  readonly condition: 'blocked' | 'failed' | 'unclean' | 'unmanaged' | null;
 }
 
 export interface Simulation {
@@ -107,13 +108,21 @@ export function simulate(cluster: Predictor, request: SimulationInput): Simulati
   };
 }
 
-const resourcesIn = (model: ClusterModel): readonly SimulatedResource[] =>
-  resourceActivity(model).map(({ resource, role, activeOn, blocked, failure, managed }) => ({
-    resource,
-    role,
-    nodes: activeOn,
-    condition: blocked ? 'blocked' : failure && !failure.ignored ? 'failed' : managed ? null : 'unmanaged',
+function resourcesIn(model: ClusterModel): readonly SimulatedResource[] {
+  const unclean = uncleanNodes(model);
+  const conditionOf = ({ activeOn, blocked, failure, managed }: ResourceActivity): SimulatedResource['condition'] => {
+    if (blocked) return 'blocked';
+    if (failure && !failure.ignored) return 'failed';
+    if (activeOn.some((node) => unclean.includes(node))) return 'unclean';
+    return managed ? null : 'unmanaged';
+  };
+  return resourceActivity(model).map((each) => ({
+    resource: each.resource,
+    role: each.role,
+    nodes: each.activeOn,
+    condition: conditionOf(each),
   }));
+}
 
 function transition(plan: Schedule, executions: readonly Execution[] | null): SimulatedTransition {
   return {

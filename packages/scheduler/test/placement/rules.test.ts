@@ -707,7 +707,10 @@ it('a service that is down has its own obstacle on each node, although its volum
     constraints: [colocate('web', 'promoted data'), ban('app', 'n1')],
   };
   const { reasons } = why(modelOf(sketch), 'web');
-  expect(reasons.map(({ sentence }) => sentence)).toEqual([expect.stringContaining('app on n1'), expect.stringMatching(/n2 .*cpu/)]);
+  expect(reasons.map(({ sentence }) => sentence)).toEqual([
+    expect.stringContaining('app on n1'),
+    'app needs 2 cpu but n2 has only 0 of 2 free',
+  ]);
 });
 
 describe('hostile input', () => {
