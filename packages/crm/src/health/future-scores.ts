@@ -17,7 +17,7 @@ export interface HopefulPlan {
   readonly why: Phrase;
 }
 
-const ASSUMED_SCORE = '1';
+export const ASSUMED_SCORE = '1';
 
 /** Returns `null` unless `plan`, which was made from `model`, leaves a clone unpromoted that scores would get promoted. */
 export function planWithFutureScores(

@@ -9,6 +9,7 @@
 import { allowsRetry, type PlacedPrimitive, primitiveOf } from '@nyx/config';
 import type { ClusterModel, GraphAction, Schedule } from '@nyx/scheduler';
 import { isHardError } from '@nyx/scheduler/replay';
+import { ASSUMED_SCORE } from '../../health/future-scores.ts';
 import type { PartitionRole } from '../../replicated/agreement/primary-component.ts';
 import { actionsFor } from '../../replicated/rules/safety.ts';
 import { isBanned } from '../../replicated/rules/waivers.ts';
@@ -167,15 +168,23 @@ const tryOut = (view: TrialView, attempts: readonly Attempt<StrandedService>[]):
     attempts.flatMap(({ instances }) => instances),
   );
 
-/** Returns the actions of the plan if the failures of these instances are waived. */
+/** Returns the actions of the plan if the failures of these instances are waived, and their agents set promotion scores. */
 export function planWithWaivers(
-  { model, schedule }: TrialView,
+  { configuration, model, schedule }: TrialView,
   instances: readonly Instance[],
 ): readonly GraphAction[] {
   const keyOf = ({ resource, node }: InstanceKey): string => `${resource} ${node}`;
   const waived = new Set(instances.map(keyOf));
+  // A replica gets its score only once it runs. Without one, the trial would hide what its promotion displaces.
+  const replicas = instances.filter(({ resource }) => primitiveOf(configuration, resource)?.clone?.promotion);
+  const nodes = model.nodes.map((node) => {
+    const names = replicas.flatMap((each) => (each.node === node.name ? `master-${each.resource}` : []));
+    const scores = Object.fromEntries(names.map((name) => [name, ASSUMED_SCORE]));
+    return { ...node, attributes: { ...scores, ...node.attributes } };
+  });
   return schedule({
     ...model,
+    nodes,
     attempts: model.attempts?.filter((each) => !waived.has(keyOf(each))) ?? [],
     failCounts: model.failCounts.map((each) => (waived.has(keyOf(each)) ? { ...each, isWaived: true } : each)),
     history: model.history.map((each) =>
