@@ -1,6 +1,6 @@
 /** Finds the entries of a model or a plan that concern one resource, without reading the entries of all others. */
 
-import { indexBy } from '@nyx/foundation';
+import { indexBy, memoized } from '@nyx/foundation';
 import { stripInstance } from '../model/names.ts';
 import type { ResourceAssignment, Schedule } from './schedule.ts';
 
@@ -24,9 +24,10 @@ export interface MoveForRoom {
 }
 
 /** Returns the moves of that kind which `nyxctl move` can make. It cannot move an instance of a clone. */
-export const movesForRoom = ({ assignment }: Schedule): readonly MoveForRoom[] =>
+export const movesForRoom = memoized(({ assignment }: Schedule): readonly MoveForRoom[] =>
   assignment.resources.flatMap(({ resource, top, candidates, promotion }) =>
     (promotion ? [promotion] : stripInstance(resource) === resource ? candidates : []).flatMap(({ node, lostBy }) =>
       lostBy?.criterion === 'priority' ? { resource: top, node, beneficiary: lostBy.resource } : [],
     ),
-  );
+  ),
+);

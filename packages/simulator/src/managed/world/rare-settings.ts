@@ -191,7 +191,7 @@ export const RARE_SETTINGS: readonly (readonly RareSetting[])[] = [
   ],
   [
     {
-      resources: `dual: { promotable: { promoted: 2, promoted-per-node: 1 }, primitive: ${DUMMY} }`,
+      resources: `dual: { promotable: { promoted: 2, promoted-per-node: 1, promotion-scores: false }, primitive: ${DUMMY} }`,
       runs: ['dual'],
       constraints: `{ locate: promoted dual, prefer: ${EVERY_NODE} }`,
     },
