@@ -67,7 +67,8 @@ export function whatIfQuestion(
   const obstacle =
     arbitrationObstacle(state, survivor)?.why ?? (isDown && !hasCastingVote(state, survivor) ? together : null);
   if (obstacle !== null) {
-    const frozen = stopsWithoutWin(view, survivor) ? [] : ['set cluster defaults.without-quorum=freeze'];
+    const command = 'set cluster defaults.without-quorum=freeze';
+    const frozen = stopsWithoutWin(view, survivor) ? [] : [command];
     return {
       assumptions: [...assumptions, 'quorum lost', ...frozen],
       complete: (answer) =>

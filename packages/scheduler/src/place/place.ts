@@ -110,7 +110,16 @@ function withdrawUnfounded(context: Context, choices: Map<Unit, Choice>): void {
       if (!choice?.chosen || brokenLinks(context, placeable, unit, choice.chosen.node).length === 0) continue;
       allocation.set(placeable, unit, null);
       const fits = context.nodes.map((node) => fitOn(context, placeable, unit, node));
-      choices.set(unit, choiceOf(context, placeable, unit, { fits, forecasts: [], chosen: null, lostBy: new Map(), optionalMove: null }));
+      choices.set(
+        unit,
+        choiceOf(context, placeable, unit, {
+          fits,
+          forecasts: [],
+          chosen: null,
+          lostBy: new Map(),
+          optionalMove: null,
+        }),
+      );
       for (const { dependent } of links.toDependents(placeable)) doubtful.add(dependent);
     }
   }

@@ -277,10 +277,10 @@ check('a move that makes room', [
 ]);
 
 it.each([
-  [FAILBACK, 'ip', 'the move of ip to n1 waits for the start of server on n1'],
-  [unprobed(PREFERRING, 'n1'), 'ip', 'the move of ip to n1 waits for the probe of ip on n1'],
-  [REPLICA_RUNS, 'mail', 'the move of w to n2 waits for the promotion score of m on n2'],
-])('why names what a move waits for: %#', (sketch, resource, sentence) => {
+  ['the move of ip to n1 waits for the start of server on n1', FAILBACK, 'ip'],
+  ['the move of ip to n1 waits for the probe of ip on n1', unprobed(PREFERRING, 'n1'), 'ip'],
+  ['the move of w to n2 waits for the promotion score of m on n2', REPLICA_RUNS, 'mail'],
+])('why says that %s', (sentence, sketch, resource) => {
   expect(why(modelOf(sketch), resource).reasons[0]?.sentence).toBe(sentence);
 });
 
