@@ -8,7 +8,7 @@ import { valueText } from './constraint-syntax.ts';
 
 /**
  * Returns the document with the edits. A resource's setting is named as in `nyxctl resource set`, and one of the cluster by its path,
- * such as `defaults.without-quorum`. Throws a `NyxError` if the result is not a valid configuration.
+ * such as `options.without-quorum`. Throws a `NyxError` if the result is not a valid configuration.
  */
 export function withAssumedEdits(document: string, edits: readonly AssumedEdit[]): string {
   let text = document;
@@ -31,13 +31,13 @@ export function withAssumedEdits(document: string, edits: readonly AssumedEdit[]
 }
 
 /** The other sections do not affect the placement. Some have secrets, which an error message must not show to a viewer. */
-const CLUSTER_SECTIONS = ['defaults', 'placement', 'maintenance', 'time-zone'];
+const CLUSTER_SECTIONS = ['defaults', 'options', 'placement', 'maintenance', 'time-zone'];
 
 function clusterPath(name: string): readonly string[] {
   const path = name.split('.');
   if (CLUSTER_SECTIONS.includes(path[0] ?? '')) return path;
   throw new NyxError('NYX_SCHEDULER_ASSUMPTION', t`what-if cannot set "${name}" for the cluster`, {
     data: { text: name },
-    remedy: t`Give the path of a setting in nyx.yaml, such as defaults.without-quorum. It starts with one of: ${CLUSTER_SECTIONS.join(', ')}.`,
+    remedy: t`Give the path of a setting in nyx.yaml, such as options.without-quorum. It starts with one of: ${CLUSTER_SECTIONS.join(', ')}.`,
   });
 }

@@ -67,7 +67,7 @@ export function whatIfQuestion(
   const obstacle =
     arbitrationObstacle(state, survivor)?.why ?? (isDown && !hasCastingVote(state, survivor) ? together : null);
   if (obstacle !== null) {
-    const command = 'set cluster defaults.without-quorum=freeze';
+    const command = 'set cluster options.without-quorum=freeze';
     const frozen = stopsWithoutWin(view, survivor) ? [] : [command];
     return {
       assumptions: [...assumptions, 'quorum lost', ...frozen],

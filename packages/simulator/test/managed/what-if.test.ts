@@ -112,6 +112,13 @@ describe('a running cluster', () => {
     expect(() => whatIf(start({}).predictor(), [assumption])).toThrow(word);
   });
 
+  it.each(['options.without-quorum=freeze', 'placement.opt-in=false', 'maintenance=false', 'time-zone=Asia/Tokyo'])(
+    'accepts the setting %s of the cluster',
+    (setting) => {
+      expect(whatIf(start({}).predictor(), [`set cluster ${setting}`]).changes).toEqual([]);
+    },
+  );
+
   it('reads a setting as its configuration would', () => {
     const { scene, predictor } = start({ constraint: 'locate: web, prefer: node-1, score: 50' });
     scene.ask('node-1', { type: 'move', resource: 'web', node: 'node-2' });
