@@ -4,6 +4,7 @@
  * The plan without any optional move shows what can start without one. A move waits only for actions of that plan, so each wait ends.
  */
 
+import type { ConstrainedCluster } from './compile/constraints.ts';
 import type { ObservedCluster } from './observe/observe.ts';
 import type { OptionalMove, Site } from './place/optional-moves.ts';
 import { type Placed, place } from './place/place.ts';
@@ -14,7 +15,7 @@ type Plan = Placed & Pick<Schedule, 'graph' | 'summary'>;
 type Awaited = PostponedMove['awaited'];
 
 /** Places and sequences the cluster. That takes one pass, or up to three if the placement has an optional move. */
-export function planWithReadyMoves(cluster: ObservedCluster): Plan & Pick<Schedule, 'postponed'> {
+export function planWithReadyMoves(cluster: ConstrainedCluster): Plan & Pick<Schedule, 'postponed'> {
   const planWith = (mayMove: (move: OptionalMove) => boolean): Plan => {
     const placed = place(cluster, mayMove);
     return { ...placed, ...sequence({ ...cluster, placement: placed.targets }) };

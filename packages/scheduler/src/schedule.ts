@@ -1,9 +1,11 @@
 /**
- * The scheduler's entry point. It compiles the configuration into slots, observes their state, places them, and sequences the
- * steps. `docs/reference/scheduling.md` states the rules.
+ * The scheduler's entry point. It compiles the resources into slots, observes their state, compiles the constraints between them,
+ * places them, and sequences the steps. `docs/reference/scheduling.md` states the rules.
  */
 
 import { assert } from '@nyx/foundation';
+import { compile } from './compile/compile.ts';
+import { compileConstraints } from './compile/constraints.ts';
 import type { Slot } from './compile/slot.ts';
 import { checkModel } from './model/check.ts';
 import type { ClusterModel } from './model/cluster-model.ts';
@@ -22,7 +24,7 @@ import { nextChange } from './rules/next-change.ts';
  */
 export function schedule(model: ClusterModel): Schedule {
   checkModel(model);
-  const cluster = observe(model);
+  const cluster = compileConstraints(observe(compile(model)));
   const { slots, observation } = cluster;
   const { targets, graph, summary, postponed } = planWithReadyMoves(cluster);
   const resources = slots.map((slot) => describeAssignment(slot, observation.slots.get(slot.id), targets.get(slot.id)));

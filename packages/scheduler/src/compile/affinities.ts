@@ -3,12 +3,11 @@
  * It follows "Colocation constraints" in `docs/reference/configuration.md`.
  */
 
-import type { ClusterModel } from '../model/cluster-model.ts';
-import type { ColocationConstraint, ConstraintRole, OrderConstraint } from '../model/constraint.ts';
+import type { ConstraintRole } from '../model/constraint.ts';
 import { INFINITY } from '../model/score.ts';
+import type { Named } from './names.ts';
 import { lastNeeded, stageOf, type Waits, waitsOf } from './needed-members.ts';
-import { type Referent, referentsOf } from './referents.ts';
-import type { Slot } from './slot.ts';
+import type { ColocatedPair, OrderedPair } from './pairs.ts';
 
 /** Draws a dependent to the nodes of a primary, or keeps it off them. */
 export interface Affinity {
@@ -29,36 +28,19 @@ export interface Affinity {
   readonly isForStartOnly: boolean;
 }
 
-/** A resource that a constraint names, with the slot of its first primitive. A clone without instances has none. */
-type Named = Referent & { readonly slot: Slot | undefined };
-
-/** Returns the affinities in configuration order. One within a resource, or with an unknown resource or role, has no effect. */
-export function compileAffinities(model: ClusterModel, slots: readonly Slot[]): readonly Affinity[] {
-  const { colocations, orders } = model.constraints;
-  if (colocations.length + orders.length === 0) return [];
-  const referents = referentsOf(model.resources);
-  const slotsOf = Map.groupBy(slots, ({ top }) => top);
-  const waits = waitsOf(model, referents);
-  const between = (dependent: string, primary: string, tie: (dependent: Named, primary: Named) => Affinity[]) => {
-    const [one, other] = [dependent, primary].map((id) => {
-      const referent = referents.get(id);
-      return referent && { ...referent, slot: slotsOf.get(referent.top.id)?.[referent.first] };
-    });
-    return one && other && one.top !== other.top ? tie(one, other) : [];
-  };
-  return [
-    ...colocations.flatMap((each) =>
-      between(each.dependent, each.primary, (...ends) => configured(each, ...ends, waits)),
-    ),
-    ...orders.flatMap((each) =>
-      'sets' in each ? [] : between(each.then, each.first, (...ends) => interleaved(each, ...ends)),
-    ),
-  ];
+/** Returns the affinities in configuration order. One within a resource, or with a role that the resource lacks, has no effect. */
+export function affinitiesOf(
+  colocations: readonly ColocatedPair[],
+  orders: readonly OrderedPair[],
+): readonly Affinity[] {
+  const waits = waitsOf(colocations, orders);
+  const all = [...colocations.flatMap((each) => configured(each, waits)), ...orders.flatMap(interleaved)];
+  return all.filter(({ dependent, primary }) => dependent.top !== primary.top);
 }
 
 const isPromotable = ({ slot }: Named): boolean => slot?.instance?.clone.isPromotable === true;
 
-function configured(constraint: ColocationConstraint, dependent: Named, primary: Named, waits: Waits): Affinity[] {
+function configured({ constraint, dependent, primary }: ColocatedPair, waits: Waits): Affinity[] {
   const { id, nodeAttribute = '#uname', influence = dependent.slot?.isCritical ?? true } = constraint;
   const lacksRole = (end: Named, role?: ConstraintRole): boolean => role === 'Promoted' && !isPromotable(end);
   if (lacksRole(dependent, constraint.dependentRole) || lacksRole(primary, constraint.primaryRole)) return [];
@@ -68,9 +50,9 @@ function configured(constraint: ColocationConstraint, dependent: Named, primary:
   const affinity = (role: 'Promoted' | null, score: number): Affinity => ({
     kind: 'colocation',
     source: id,
-    dependent: { top: dependent.top.id, role },
+    dependent: { top: dependent.top, role },
     primary: {
-      top: primary.top.id,
+      top: primary.top,
       role: primaryRole === 'Promoted' || primaryRole === 'Unpromoted' ? primaryRole : null,
       // Any part of a group is enough to attract or repel.
       member: score >= INFINITY ? lastNeeded(waits, primary, stageOf(dependent, role === 'Promoted')) : primary.first,
@@ -94,23 +76,23 @@ function configured(constraint: ColocationConstraint, dependent: Named, primary:
 const ANYWHERE = '';
 
 /** An instance of an interleaved clone needs an instance of the clone before it on its own node, at least to start. */
-function interleaved(order: OrderConstraint, then: Named, first: Named): Affinity[] {
+function interleaved({ order, firsts: [prerequisite], first, dependent, then, needsOne }: OrderedPair): Affinity[] {
   const needsEach =
     order.kind === 'mandatory' &&
-    order.requireAll !== false &&
-    order.firstAction === 'start' &&
-    (order.thenAction === 'start' || (order.thenAction === 'promote' && isPromotable(then))) &&
-    first.slot?.instance?.clone.minimum === 0;
-  if (!needsEach || !then.slot?.instance?.clone.isInterleaved) return [];
+    !needsOne &&
+    first === 'start' &&
+    (then === 'start' || (then === 'promote' && isPromotable(dependent))) &&
+    prerequisite?.clone?.minimum === 0;
+  if (!needsEach || !dependent.slot?.instance?.clone.isInterleaved) return [];
   return [
     {
       kind: 'interleave',
       source: order.id,
-      dependent: { top: then.top.id, role: null },
-      primary: { top: first.top.id, role: null, member: first.last },
+      dependent: { top: dependent.top, role: null },
+      primary: { top: prerequisite.top, role: null, member: prerequisite.last },
       score: INFINITY,
       attribute: null,
-      hasInfluence: then.slot.isCritical,
+      hasInfluence: dependent.slot.isCritical,
       isForStartOnly: order.symmetrical === false,
     },
   ];

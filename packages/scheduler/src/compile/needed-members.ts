@@ -3,33 +3,33 @@
  * loss of a later member would come back through the resource, and stop the earlier ones.
  */
 
-import type { ClusterModel } from '../model/cluster-model.ts';
 import { INFINITY } from '../model/score.ts';
-import type { Referent } from './referents.ts';
+import type { Named } from './names.ts';
+import { type ColocatedPair, isActivation, type OrderedPair } from './pairs.ts';
 
 /** For each stage, the stages that one of its members cannot run without. */
 export type Waits = ReadonlyMap<string, readonly { readonly member: number; readonly awaited: string }[]>;
 
 /** Names the start or the promotion of a top-level resource. */
-export const stageOf = ({ top }: Referent, isPromotion: boolean): string =>
-  isPromotion ? `promote ${top.id}` : top.id;
+export const stageOf = ({ top }: Named, isPromotion: boolean): string => (isPromotion ? `promote ${top}` : top);
 
-/** Reads the mandatory orders and colocations. */
-export function waitsOf({ constraints, resources }: ClusterModel, referents: ReadonlyMap<string, Referent>): Waits {
-  const wait = (then: string, promotesThen: boolean, first: string, promotesFirst: boolean) => {
-    const [waiting, awaited] = [referents.get(then), referents.get(first)];
-    if (!waiting || !awaited) return [];
-    return { stage: stageOf(waiting, promotesThen), member: waiting.first, awaited: stageOf(awaited, promotesFirst) };
+/** Reads the mandatory orders and colocations. An order with alternatives waits for no particular one. */
+export function waitsOf(colocations: readonly ColocatedPair[], orders: readonly OrderedPair[]): Waits {
+  const wait = (waiting: Named, isPromoting: boolean, awaited: Named, isPromoted: boolean) => {
+    const stage = stageOf(awaited, isPromoted);
+    return [
+      { stage: stageOf(waiting, isPromoting), member: waiting.first, awaited: stage },
+      // A promotion waits for its own start.
+      ...(isPromoted ? [{ stage, member: 0, awaited: stageOf(awaited, false) }] : []),
+    ];
   };
-  const isUp = (action: string): boolean => action === 'start' || action === 'promote';
   const all = [
-    ...resources.flatMap(({ kind, id }) => (kind === 'clone' ? wait(id, true, id, false) : [])),
-    ...constraints.colocations.flatMap(({ score, dependent, dependentRole, primary, primaryRole }) =>
+    ...colocations.flatMap(({ constraint: { score, dependentRole, primaryRole }, dependent, primary }) =>
       score >= INFINITY ? wait(dependent, dependentRole === 'Promoted', primary, primaryRole === 'Promoted') : [],
     ),
-    ...constraints.orders.flatMap((order) =>
-      order.kind === 'mandatory' && !('sets' in order) && isUp(order.firstAction) && isUp(order.thenAction)
-        ? wait(order.then, order.thenAction === 'promote', order.first, order.firstAction === 'promote')
+    ...orders.flatMap(({ order, firsts: [prerequisite, ...others], first, dependent, then }) =>
+      order.kind === 'mandatory' && prerequisite && others.length === 0 && isActivation(first) && isActivation(then)
+        ? wait(dependent, then === 'promote', prerequisite, first === 'promote')
         : [],
     ),
   ];
@@ -37,7 +37,7 @@ export function waitsOf({ constraints, resources }: ClusterModel, referents: Rea
 }
 
 /** Returns the position of the last member of `primary` that the stage `dependent` needs: the first one that waits for it, if any. */
-export function lastNeeded(waits: Waits, primary: Referent, dependent: string): number {
+export function lastNeeded(waits: Waits, primary: Named, dependent: string): number {
   const group = stageOf(primary, false);
   const earlier = (waits.get(group) ?? []).filter(({ member }) => member < primary.last);
   const seen = new Set([group]);

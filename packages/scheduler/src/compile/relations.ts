@@ -1,26 +1,12 @@
-/**
- * Translates groups and constraints into relations between slots, with the meaning that
- * `docs/reference/configuration.md` gives them.
- */
+/** Translates the colocations and orders into relations between slots, as `docs/reference/configuration.md` defines them. */
 
-import type {
-  ConstraintRole,
-  ConstraintsModel,
-  OrderedOperation,
-  OrderKind,
-  ResourceSet,
-} from '../model/constraint.ts';
+import type { ConstraintRole, OrderedOperation, OrderKind } from '../model/constraint.ts';
 import { INFINITY } from '../model/score.ts';
-import { type Named, namedSlots, unitOf, unitsOf } from './named-slots.ts';
+import { type Named, unitOf } from './names.ts';
+import { type Activation, type ColocatedPair, isActivation, type OrderedPair } from './pairs.ts';
 import type { Slot } from './slot.ts';
 
-/** The operation that gives a slot the role which it needs or provides. */
-export type Activation = 'start' | 'promote';
-
 export const OPPOSITE = { start: 'stop', stop: 'start', promote: 'demote', demote: 'promote' } as const;
-
-export const isActivation = (operation: string): operation is Activation =>
-  operation === 'start' || operation === 'promote';
 
 /** The dependents may have their role only while an alternative of the prerequisite has its role. */
 export interface Dependency {
@@ -73,112 +59,31 @@ export interface Relations {
   readonly colocations: readonly Colocation[];
 }
 
-/** The observed facts that decide which relations apply. */
-export interface Activity {
-  /** False if the cluster neither starts nor stops the slot. */
-  readonly isManaged: (slot: Slot) => boolean;
-  readonly mayBeActive: (slot: Slot) => boolean;
-}
+/** False if the cluster neither starts nor stops the slot. */
+export type ManagedTest = (slot: Slot) => boolean;
 
-export function relationsOf(constraints: ConstraintsModel, slots: readonly Slot[], activity: Activity): Relations {
-  const named = namedSlots(slots);
-  const colocations = constraints.colocations.flatMap((constraint) => colocationOf(constraint, named));
-  const links = constraints.orders.flatMap((order) => linksOf(order, named));
+export function relationsOf(
+  colocated: readonly ColocatedPair[],
+  ordered: readonly OrderedPair[],
+  isManaged: ManagedTest,
+): Relations {
+  const colocations = colocated.flatMap(colocationOf);
   const runsBeside = besideTest(colocations);
   return {
-    dependencies: [
-      ...unitsOf(slots).flatMap((members) => withinGroup(members, activity)),
-      ...links.flatMap((link) => dependencyOf(link, activity, runsBeside)),
-    ],
-    precedences: links.flatMap(precedencesOf),
+    dependencies: ordered.flatMap((pair) => dependencyOf(pair, isManaged, runsBeside)),
+    precedences: ordered.flatMap(precedencesOf),
     colocations,
   };
 }
 
-/** Each member of a group depends on the managed member before it. */
-function withinGroup(all: readonly Slot[], { isManaged, mayBeActive }: Activity): readonly Dependency[] {
-  if (all.length < 2) return [];
-  const members = all.filter(isManaged);
-  const activations: readonly Activation[] = all[0]?.instance?.clone.isPromotable ? ['start', 'promote'] : ['start'];
-  // A stopped member has no stop that would pass the order on, so the active members are chained too.
-  const active = members.filter(mayBeActive);
-  const previous = new Map(neighbors(members).map(([earlier, later]) => [later, earlier]));
-  const unmanaged = all.flatMap((slot, index) =>
-    isManaged(slot) || !mayBeActive(slot)
-      ? []
-      : all
-          .slice(0, index)
-          .filter(isManaged)
-          .slice(-1)
-          .map((earlier) => [earlier, slot] as const),
-  );
-  const pairs = [
-    ...unmanaged,
-    ...neighbors(members),
-    ...neighbors(active).filter(([one, other]) => previous.get(other) !== one),
-  ];
-  const terms = { constraint: null, needs: 1, isLocal: false, isSymmetric: true, follows: 'none' } as const;
-  return pairs.flatMap(([earlier, later]) =>
-    activations.map((activation) => ({
-      ...terms,
-      alternatives: [[earlier]],
-      first: activation,
-      dependents: [later],
-      then: activation,
-    })),
-  );
-}
-
-/** Returns each item with the next one. */
-export const neighbors = <Item>(items: readonly Item[]): readonly (readonly [Item, Item])[] =>
-  items.slice(1).map((item, index) => [items[index] as Item, item]);
-
-type Order = ConstraintsModel['orders'][number];
-
-/** One ordering of a constraint. Any one of `firsts` is enough. */
-interface Link {
-  readonly order: Order;
-  readonly firsts: readonly Named[];
-  readonly first: OrderedOperation;
-  readonly dependent: Named;
-  readonly then: OrderedOperation;
-  /** True if any one instance of a clone is enough too. */
-  readonly needsOne: boolean;
-}
-
-type OrderStage = Pick<ResourceSet, 'resources' | 'action' | 'requireAll'>;
-
-/** Serialization is not transitive, because the resource in between may have nothing to do. */
-function allPairs(stages: readonly OrderStage[]): readonly (readonly [OrderStage, OrderStage])[] {
-  const singles = stages.flatMap((stage) => stage.resources.map((id) => ({ ...stage, resources: [id] })));
-  return singles.flatMap((before, index) => singles.slice(index + 1).map((after) => [before, after] as const));
-}
-
-function linksOf(order: Order, named: ReadonlyMap<string, Named>): readonly Link[] {
-  const resolve = (ids: readonly string[]): readonly Named[] => ids.flatMap((id) => named.get(id) ?? []);
-  const sets =
-    'sets' in order
-      ? order.sets
-      : [
-          { resources: [order.first], action: order.firstAction, requireAll: order.requireAll !== false },
-          { resources: [order.then], action: order.thenAction, requireAll: true },
-        ];
-  return (order.kind === 'serialize' ? allPairs(sets) : neighbors<OrderStage>(sets)).flatMap(([before, after]) => {
-    const terms = { order, first: before.action ?? 'start', then: after.action ?? 'start' };
-    const all = resolve(before.resources);
-    return (before.requireAll ? all.map((each) => [each]) : [all]).flatMap((firsts) =>
-      resolve(after.resources).map((dependent) => ({ ...terms, firsts, dependent, needsOne: !before.requireAll })),
-    );
-  });
-}
-
-const isSymmetric = ({ kind, symmetrical }: Order): boolean => kind !== 'serialize' && symmetrical !== false;
+const isSymmetric = ({ kind, symmetrical }: OrderedPair['order']): boolean =>
+  kind !== 'serialize' && symmetrical !== false;
 
 type BesideTest = (dependent: Named, clone: Named) => boolean;
 
-function dependencyOf(link: Link, { isManaged }: Activity, runsBeside: BesideTest): readonly Dependency[] {
-  const { order, firsts, first, dependent, then, needsOne } = link;
-  if (order.kind !== 'mandatory' || !isActivation(first) || !isActivation(then) || firsts.length === 0) return [];
+function dependencyOf(pair: OrderedPair, isManaged: ManagedTest, runsBeside: BesideTest): readonly Dependency[] {
+  const { order, firsts, first, dependent, then, needsOne } = pair;
+  if (order.kind !== 'mandatory' || !isActivation(first) || !isActivation(then)) return [];
   const alternatives = firsts.flatMap(({ instances }) => instances);
   const clone = needsOne ? null : firsts[0]?.clone;
   const needsEach = clone?.minimum === 0;
@@ -212,7 +117,7 @@ function besideTest(colocations: readonly Colocation[]): BesideTest {
     together.get(unitIn(members))?.some(({ primaries }) => primaries === clone.instances) === true;
 }
 
-function precedencesOf({ order, firsts, first, dependent, then }: Link): readonly Precedence[] {
+function precedencesOf({ order, firsts, first, dependent, then }: OrderedPair): readonly Precedence[] {
   const { kind } = order;
   if (kind === 'mandatory' && isActivation(first) && isActivation(then)) return [];
   const earlier = firsts.flatMap(({ instances }) => instances.flat());
@@ -226,13 +131,8 @@ function precedencesOf({ order, firsts, first, dependent, then }: Link): readonl
   return isSymmetric(order) ? [forward, reverse] : [forward];
 }
 
-function colocationOf(
-  constraint: ConstraintsModel['colocations'][number],
-  named: ReadonlyMap<string, Named>,
-): readonly Colocation[] {
-  if (Math.abs(constraint.score) < INFINITY) return [];
-  const [dependent, primary] = [named.get(constraint.dependent), named.get(constraint.primary)];
-  if (!dependent || !primary) return [];
+function colocationOf({ constraint, dependent, primary }: ColocatedPair): readonly Colocation[] {
+  if (Math.abs(constraint.score) < INFINITY || !dependent.slot || !primary.slot) return [];
   const roleOf = (role?: ConstraintRole) => (role === 'Promoted' || role === 'Unpromoted' ? role : null);
   return [
     {

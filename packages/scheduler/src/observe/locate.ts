@@ -1,11 +1,10 @@
 /** Finds where each slot is active, and whether the cluster may act on it. The status needs no more than this. */
 
-import { unitOf } from '../compile/named-slots.ts';
-import { type CompiledResource, compileResources } from '../compile/resources.ts';
+import type { CompiledModel } from '../compile/compile.ts';
+import { unitOf } from '../compile/names.ts';
 import type { Slot } from '../compile/slot.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import { entriesNaming } from '../plan/lookups.ts';
-import { withPresentSettings } from '../settings/present-settings.ts';
 import { attributeHistory, type ReportedSlot } from './attribution.ts';
 import { copiesOf } from './copies.ts';
 import { isActive } from './instance-state.ts';
@@ -19,18 +18,13 @@ export interface LocatedSlot
   readonly isMultipleActive: boolean;
 }
 
-export interface LocatedCluster {
-  /** The model with its time-based settings resolved. */
-  readonly model: ClusterModel;
-  readonly resources: readonly CompiledResource[];
+export interface LocatedCluster extends CompiledModel {
   /** In configuration order. The members of a group, and the slots of a clone instance, are adjacent. Removed slots come last. */
   readonly slots: readonly LocatedSlot[];
 }
 
-/** Throws `NYX_SCHEDULER_INVALID_MODEL` if the model exceeds a size limit. */
-export function locate(written: ClusterModel): LocatedCluster {
-  const model = withPresentSettings(written);
-  const resources = compileResources(model);
+export function locate(compiled: CompiledModel): LocatedCluster {
+  const { model, resources } = compiled;
   const located = attributeHistory(model, resources).map((reported) => {
     const { copies, migration } = copiesOf(model, reported.slot, reported.own);
     const isMultipleActive =
@@ -49,7 +43,7 @@ export function locate(written: ClusterModel): LocatedCluster {
     const control = slot.control === 'managed' && isHeld ? 'unmanaged' : slot.control;
     return { slot, own, shared, copies, migration, isMultipleActive, isBlocked, control };
   });
-  return { model, resources, slots };
+  return { ...compiled, slots };
 }
 
 /** Counts the copies that must not run together. One that may start without fencing does not compete with unreachable ones. */

@@ -1,11 +1,11 @@
-/** The first two stages of the scheduler: compiles the slots, and observes them and the nodes. */
+/** The second stage of the scheduler: observes the slots and the nodes. */
 
+import { type CompiledModel, compile } from '../compile/compile.ts';
 import { isFenceDevice } from '../compile/settings.ts';
 import type { Slot } from '../compile/slot.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import { compareNames } from '../model/names.ts';
 import { parseScore } from '../model/score.ts';
-import { nextSettingsChange } from '../settings/present-settings.ts';
 import { type FailureEffects, failureEffects, multipleActiveBans } from './bans.ts';
 import { isActive, isFoundOff } from './instance-state.ts';
 import { type LocatedCluster, type LocatedSlot, locate } from './locate.ts';
@@ -14,17 +14,14 @@ import type { NodeRecords, Observation, ObservedSlot } from './observation.ts';
 import { recordsOf } from './records.ts';
 import { isKnown, type Report } from './reports.ts';
 
-export interface ObservedCluster {
-  /** The model with its time-based settings resolved. */
-  readonly model: ClusterModel;
+export interface ObservedCluster extends CompiledModel {
   /** In configuration order. The members of a group, and the slots of a clone instance, are adjacent. Removed slots come last. */
   readonly slots: readonly Slot[];
   readonly observation: Observation;
 }
 
-/** Throws `NYX_SCHEDULER_INVALID_MODEL` if the model exceeds a size limit. */
-export function observe(written: ClusterModel): ObservedCluster {
-  const located = locate(written);
+export function observe(compiled: CompiledModel): ObservedCluster {
+  const located = locate(compiled);
   const { model } = located;
   const nodes = observeNodes(located);
   // Such a cluster could not recover from a lost node or a failed stop.
@@ -48,9 +45,9 @@ export function observe(written: ClusterModel): ObservedCluster {
     });
   }
   const obsoleteFailures = [...commons.values()].flatMap((common) => common.obsoleteFailures);
-  const recheckAtMs = nextChange(written, commons.keys());
+  const recheckAtMs = nextChange(compiled, commons.keys());
   return {
-    model,
+    ...compiled,
     slots: located.slots.map(({ slot }) => slot),
     observation: { nodes, slots, obsoleteFailures, recheckAtMs },
   };
@@ -65,7 +62,7 @@ const hasFenceDevice = ({ model, slots }: LocatedCluster): boolean =>
 
 /** Returns the names of the nodes that must be fenced, or that are lost in a cluster without fencing. */
 export function uncleanNodes(model: ClusterModel): readonly string[] {
-  const nodes = observeNodes(locate(model));
+  const nodes = observeNodes(locate(compile(model)));
   return model.nodes.flatMap(({ name, presence }) => (presence === 'lost' || nodes.get(name)?.fencing ? name : []));
 }
 
@@ -162,15 +159,15 @@ function promotionScoresOf(
   return scores;
 }
 
-function nextChange(written: ClusterModel, reportsOfSlots: Iterable<readonly Report[]>): number | null {
-  const moments = [
-    nextSettingsChange(written) ?? Infinity,
-    ...written.nodes.map((node) => joinDeadlineMs(written, node)),
-  ];
+function nextChange(
+  { model, validUntilMs }: CompiledModel,
+  reportsOfSlots: Iterable<readonly Report[]>,
+): number | null {
+  const moments = [validUntilMs ?? Infinity, ...model.nodes.map((node) => joinDeadlineMs(model, node))];
   for (const reports of reportsOfSlots)
     for (const { expiresAtMs } of reports) if (expiresAtMs < Infinity) moments.push(expiresAtMs);
   const first = moments.reduce(
-    (earliest, atMs) => (atMs > written.nowMs ? Math.min(earliest, atMs) : earliest),
+    (earliest, atMs) => (atMs > model.nowMs ? Math.min(earliest, atMs) : earliest),
     Infinity,
   );
   return first === Infinity ? null : first;

@@ -2,6 +2,7 @@
  * Says where each resource is active. It uses the scheduler's own observation, so that the status, simulations and plans
  * agree. Safety checks use the stricter `history/surely-stopped.ts`.
  */
+import { compile } from '../compile/compile.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { OperationRecord } from '../model/history.ts';
 import type { AssignedRole } from '../plan/schedule.ts';
@@ -37,7 +38,7 @@ export interface ResourceActivity {
  * finish.
  */
 export const resourceActivity = (model: ClusterModel): readonly ResourceActivity[] =>
-  locate({ ...model, inFlight: [] }).slots.map(activityOf);
+  locate(compile({ ...model, inFlight: [] })).slots.map(activityOf);
 
 export function activityOf(located: LocatedSlot): ResourceActivity {
   const { slot, own, copies, control, isBlocked } = located;

@@ -4,9 +4,7 @@
  * Whether a start can happen yet is a matter of the sequence. So is quorum, except that a frozen partition keeps its promotions.
  */
 
-import { compileAffinities } from '../compile/affinities.ts';
-import { compileLocations } from '../compile/locations.ts';
-import type { ObservedCluster } from '../observe/observe.ts';
+import type { ConstrainedCluster } from '../compile/constraints.ts';
 import { Allocation, type Position } from './allocation.ts';
 import { type Choice, choiceOf } from './candidates.ts';
 import { Decider } from './decide.ts';
@@ -31,11 +29,10 @@ export interface Placed {
 
 /** Places all slots. Of the optional moves, it makes those that `mayMove` accepts. */
 export function place(
-  { model, slots, observation }: ObservedCluster,
+  { model, slots, observation, constraints: { locations, affinities } }: ConstrainedCluster,
   mayMove: (move: OptionalMove) => boolean,
 ): Placed {
   const nodes = nodesOf(model, observation);
-  const locations = compileLocations(model, slots, observation.nodes);
   const exclusive = new Set(
     model.constraints.locations.flatMap(({ discovery, resource }) => (discovery === 'exclusive' ? resource : [])),
   );
@@ -47,7 +44,7 @@ export function place(
     placeables.push(resource);
     if (role) placeables.push(role);
   }
-  const decisionOrder = decisionOrderOf(placeables, linksBetween(placeables, compileAffinities(model, slots)));
+  const decisionOrder = decisionOrderOf(placeables, linksBetween(placeables, affinities));
   const retries = retriesOf(model, decisionOrder);
   const decideAll = (disregarded: Context['disregarded']): Round => {
     const context = {

@@ -5,7 +5,8 @@
  * copy needs it.
  */
 
-import { type Activation, type Dependency, isActivation, OPPOSITE, type Relations } from '../compile/relations.ts';
+import { type Activation, isActivation } from '../compile/pairs.ts';
+import { type Dependency, OPPOSITE, type Relations } from '../compile/relations.ts';
 import type { Slot } from '../compile/slot.ts';
 import type { PlanReason } from '../model/plan-reason.ts';
 import { block, type Deactivation, type Demand, findDemand, quorumTakes, requiresFencing } from './demands.ts';

@@ -3,7 +3,7 @@
  * `blocked-stops.ts` and `slot-plans.ts` add those that follow from other slots.
  */
 
-import type { Activation } from '../compile/relations.ts';
+import type { Activation } from '../compile/pairs.ts';
 import type { Slot } from '../compile/slot.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { PlanReason } from '../model/plan-reason.ts';

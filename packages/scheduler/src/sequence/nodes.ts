@@ -1,6 +1,6 @@
 /** The steps of nodes, and what waits for them: fencing, unfencing and shutdown. Also the waits for free capacity. */
 
-import { neighbors } from '../compile/relations.ts';
+import { neighbors } from '../compile/pairs.ts';
 import { isFenceDevice } from '../compile/settings.ts';
 import type { Slot } from '../compile/slot.ts';
 import type { PlanReason } from '../model/plan-reason.ts';

@@ -1,6 +1,7 @@
 /** Adds the waits that reach along a whole chain of dependencies, and not only to the next slot. */
 
-import { type Activation, type Dependency, OPPOSITE } from '../compile/relations.ts';
+import type { Activation } from '../compile/pairs.ts';
+import { type Dependency, OPPOSITE } from '../compile/relations.ts';
 import type { Slot } from '../compile/slot.ts';
 import { bySlot, hasRole } from './blocked-stops.ts';
 import { quorumTakes } from './demands.ts';

@@ -1,7 +1,7 @@
 /** Orders the steps of each slot, and those of the instances of each clone. */
 
-import { unitsOf } from '../compile/named-slots.ts';
-import { neighbors } from '../compile/relations.ts';
+import { unitsOf } from '../compile/names.ts';
+import { neighbors } from '../compile/pairs.ts';
 import type { CloneSettings, Slot } from '../compile/slot.ts';
 import type { SlotPlans } from './prerequisite.ts';
 import type { SlotPlan } from './slot-plan.ts';

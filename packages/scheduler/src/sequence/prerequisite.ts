@@ -1,6 +1,7 @@
 /** Describes what a plan does with the prerequisite of a dependency, as the dependent on one node sees it. */
 
-import { type Activation, type Dependency, OPPOSITE } from '../compile/relations.ts';
+import type { Activation } from '../compile/pairs.ts';
+import { type Dependency, OPPOSITE } from '../compile/relations.ts';
 import type { Slot } from '../compile/slot.ts';
 import { hasRole } from './blocked-stops.ts';
 import type { SlotPlan } from './slot-plan.ts';

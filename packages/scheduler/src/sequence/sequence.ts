@@ -3,9 +3,9 @@
  * `docs/internals/scheduler/sequence.md` states its rules.
  */
 
-import { relationsOf } from '../compile/relations.ts';
 import type { Schedule } from '../plan/schedule.ts';
 import { graphOf } from './actions.ts';
+import { groupDependencies } from './group-order.ts';
 import { cleanupSteps } from './history-cleanup.ts';
 import { monitorSteps } from './monitors.ts';
 import { nodeSteps } from './nodes.ts';
@@ -21,14 +21,10 @@ import { summaryOf } from './summary.ts';
 import { Waits } from './waits.ts';
 
 export function sequence(situation: Situation): Pick<Schedule, 'graph' | 'summary'> {
-  const { model, slots } = situation;
+  const { slots, constraints } = situation;
   const states = slotStates(situation);
-  const uncertain = states.filter(({ copies, probes }) => copies.length + probes.length > 0);
-  const mayBeActive = new Set(uncertain.map(({ slot }) => slot));
-  const relations = relationsOf(model.constraints, slots, {
-    isManaged: ({ id }) => situation.observation.slots.get(id)?.control === 'managed',
-    mayBeActive: (slot) => mayBeActive.has(slot),
-  });
+  const dependencies = [...groupDependencies(situation, states), ...constraints.relations.dependencies];
+  const relations = { ...constraints.relations, dependencies };
 
   const plans = planSlots(situation, states, relations);
   const byName = [...Map.groupBy(plans.values(), ({ state }) => sharedName(state.slot)).values()];
@@ -49,7 +45,7 @@ export function sequence(situation: Situation): Pick<Schedule, 'graph' | 'summar
       members.flatMap((slot) => others.get(slot) ?? []),
     );
   orderRelations(ordering, relations);
-  orderChains(ordering, relations.dependencies);
+  orderChains(ordering, dependencies);
   const ofNodes = nodeSteps(ordering);
   const notifications = notificationsOf(ordering);
 

@@ -1,6 +1,6 @@
 /** Derives the steps of one slot from its copies, its target and the demands on it. No other slot is consulted. */
 
-import type { Activation } from '../compile/relations.ts';
+import type { Activation } from '../compile/pairs.ts';
 import type { PlanReason } from '../model/plan-reason.ts';
 import type { ActiveRole, Migration } from '../observe/observation.ts';
 import type { ActionKind } from '../plan/schedule.ts';

@@ -6,15 +6,8 @@
  * See `docs/decisions/0043-order-without-memory.md`.
  */
 
-import {
-  type Activation,
-  type Colocation,
-  type Dependency,
-  isActivation,
-  OPPOSITE,
-  type Precedence,
-  type Relations,
-} from '../compile/relations.ts';
+import { type Activation, isActivation } from '../compile/pairs.ts';
+import { type Colocation, type Dependency, OPPOSITE, type Precedence, type Relations } from '../compile/relations.ts';
 import type { Slot } from '../compile/slot.ts';
 import type { PlanReason } from '../model/plan-reason.ts';
 import type { Observation } from '../observe/observation.ts';

@@ -1,5 +1,7 @@
 /** Tests what the observation derives beyond one node's state: bans, node states, live migrations and clone instances. */
+
 import { describe, expect, it } from 'vitest';
+import { compile } from '../../src/compile/compile.ts';
 import type { FailCount } from '../../src/index.ts';
 import { observe } from '../../src/observe/observe.ts';
 import { dummy, member } from '../models.ts';
@@ -111,7 +113,7 @@ it.each<[string, string, string, string, Situation?]>([
 
 describe('slots', () => {
   const slotsOf = (situation: Situation): readonly string[] => {
-    const { slots, observation } = observe(modelOf(situation));
+    const { slots, observation } = observe(compile(modelOf(situation)));
     return slots.map(({ id, isRemoved }) =>
       [
         id,
@@ -163,12 +165,14 @@ describe('slots', () => {
       members: [dummy('x', { priority: '4' })],
     } as const;
     const { slots } = observe(
-      modelOf({
-        resources: [
-          { kind: 'clone', id: 'c', meta: { priority: '2', critical: 'true', 'resource-stickiness': '7' }, child },
-        ],
-        resourceDefaults: { priority: '1', 'resource-stickiness': '100', 'migration-threshold': '5' },
-      }),
+      compile(
+        modelOf({
+          resources: [
+            { kind: 'clone', id: 'c', meta: { priority: '2', critical: 'true', 'resource-stickiness': '7' }, child },
+          ],
+          resourceDefaults: { priority: '1', 'resource-stickiness': '100', 'migration-threshold': '5' },
+        }),
+      ),
     );
     expect(slots[0]).toMatchObject({ priority: 4, isCritical: false, stickiness: 7, migrationThreshold: 5 });
   });
@@ -179,7 +183,7 @@ describe('slots', () => {
   ] as const)('are probed as discovery: %s says', (discovery, expected) => {
     const locations = [{ id: 'l', resource: 'db', node: 'b', score: 1, discovery }];
     const nodes = ['a', 'b', 'c'].map((name) => member(name, name));
-    const { slots } = observe(modelOf({ nodes, constraints: { locations, colocations: [], orders: [] } }));
+    const { slots } = observe(compile(modelOf({ nodes, constraints: { locations, colocations: [], orders: [] } })));
     expect([...(slots[0]?.discoverableOn ?? [])]).toEqual(expected);
   });
 });

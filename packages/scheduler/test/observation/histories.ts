@@ -1,4 +1,5 @@
 /** A short notation for the history of one resource, `db`, on the nodes `a` and `b`. */
+import { compile } from '../../src/compile/compile.ts';
 import type {
   ClusterModel,
   MetaAttributes,
@@ -86,7 +87,7 @@ export function modelOf(situation: Situation): ClusterModel {
   });
 }
 
-export const observationOf = (situation: Situation) => observe(modelOf(situation)).observation;
+export const observationOf = (situation: Situation) => observe(compile(modelOf(situation))).observation;
 
 /** Returns the first slot. */
 export const observed = (situation: Situation): ObservedSlot =>

@@ -1,4 +1,6 @@
 /** Describes a small cluster in a few lines, and its placement in one. */
+import { compile } from '../../src/compile/compile.ts';
+import { compileConstraints } from '../../src/compile/constraints.ts';
 import {
   type CloneModel,
   type ClusterModel,
@@ -163,11 +165,13 @@ export function modelOf(sketch: Sketch): ClusterModel {
   };
 }
 
-export const targetsFor = (sketch: Sketch): Placed['targets'] => planWithReadyMoves(observe(modelOf(sketch))).targets;
+const clusterOf = (sketch: Sketch) => compileConstraints(observe(compile(modelOf(sketch))));
+
+export const targetsFor = (sketch: Sketch): Placed['targets'] => planWithReadyMoves(clusterOf(sketch)).targets;
 
 /** Returns the placement in the notation of `now`. Only the instances of a unique clone keep their numbers. */
 export function placed(sketch: Sketch): string {
-  const cluster = observe(modelOf(sketch));
+  const cluster = clusterOf(sketch);
   const placement = planWithReadyMoves(cluster).targets;
   const wordsOn = (name: string): readonly string[] =>
     cluster.slots.flatMap(({ id, instance }) => {

@@ -1,0 +1,38 @@
+/**
+ * Compiles the constraints, once for each plan. Each colocation and order is resolved here, and the placement and the sequence get
+ * their views of the result. One that names an unknown resource has no effect.
+ */
+
+import type { ObservedCluster } from '../observe/observe.ts';
+import { type Affinity, affinitiesOf } from './affinities.ts';
+import { compileLocations, type LocationsByNode } from './locations.ts';
+import { resolveNames } from './names.ts';
+import { resolveColocation, resolveOrder } from './pairs.ts';
+import { type Relations, relationsOf } from './relations.ts';
+
+interface CompiledConstraints {
+  /** By the ID that their constraints name: that of a primitive, a group or a clone. */
+  readonly locations: ReadonlyMap<string, LocationsByNode>;
+  /** What draws the resources together, or apart. */
+  readonly affinities: readonly Affinity[];
+  /** What the slots need from each other, apart from the order within a group. */
+  readonly relations: Relations;
+}
+
+export interface ConstrainedCluster extends ObservedCluster {
+  readonly constraints: CompiledConstraints;
+}
+
+/** This follows the observation, because the history decides which clone instances exist, and which slots are managed. */
+export function compileConstraints(cluster: ObservedCluster): ConstrainedCluster {
+  const { model, resources, slots, observation } = cluster;
+  const names = resolveNames(resources, slots);
+  const colocations = model.constraints.colocations.flatMap((each) => resolveColocation(each, names));
+  const orders = model.constraints.orders.flatMap((each) => resolveOrder(each, names));
+  const constraints = {
+    locations: compileLocations(model, slots, observation.nodes),
+    affinities: affinitiesOf(colocations, orders),
+    relations: relationsOf(colocations, orders, ({ id }) => observation.slots.get(id)?.control === 'managed'),
+  };
+  return { ...cluster, constraints };
+}
