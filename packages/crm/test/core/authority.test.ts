@@ -15,6 +15,7 @@ const { configuration } = reading;
 function probedState() {
   const state = settledState();
   state.committed.document = document();
+  state.committed.version = { sequence: 1, digest: 'd', predecessor: '', ring: '1.1', author: 'a', by: 'a', at: '' };
   for (const resource of GROUP)
     for (const node of ['alpha', 'beta']) applyRuns(state, { resource, node }, [['monitor', 0, 7]]);
   return state;
