@@ -32,7 +32,7 @@ export const smallModel = (): ClusterModel => ({
       id: 'res_ip',
       agent: { class: 'ocf', provider: 'heartbeat', type: 'IPaddr2' },
       parameters: { ip: '192.168.2.235' },
-      meta: {},
+      settings: {},
       operations: [],
     },
   ],

@@ -12,7 +12,7 @@ import { convertConstraints } from './convert-constraints.ts';
 import { convertCorosync, listedNode, type MembershipSettings } from './convert-corosync.ts';
 import { convertFencing, withoutFenceDevices } from './convert-fencing.ts';
 import { generalTimeoutMs } from './convert-operations.ts';
-import { convertMeta, convertResource, convertWhen, flagOf, type ResourceConversion } from './convert-resources.ts';
+import { convertMeta, convertResource, convertWhen, type ResourceConversion } from './convert-resources.ts';
 import { type CorosyncConf, valueAt } from './corosync-conf.ts';
 import { type DrbdBan, holderOf, isDrbdBan, judgeDrbdBan } from './drbd-bans.ts';
 import { changed, Decisions } from './findings.ts';
@@ -260,7 +260,7 @@ function subjectsOf(
   return new Map(
     resources.flatMap((resource) => {
       const hasRoles =
-        resource.kind === 'clone' && flagOf(resource.meta.promotable ?? resourceDefaults?.promotable, false);
+        resource.kind === 'clone' && (resource.settings.promotable ?? resourceDefaults?.promotable ?? false);
       return idsWithin(resource).flatMap((id) => {
         const name = nameOf(id);
         return converted.has(name) ? [[id, { name, hasRoles }] as const] : [];

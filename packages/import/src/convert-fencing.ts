@@ -133,13 +133,12 @@ const keepsPowerTimeout = ({ parameters, unfence }: FenceDevice): boolean =>
   !unfence && !('power_timeout' in parameters || 'disable_timeout' in parameters);
 
 function importDevice(conversion: FencingConversion, original: PrimitiveModel): FenceDevice | null {
-  const { id, agent, meta, conditionalParameters = [] } = original;
+  const { id, agent, settings, conditionalParameters = [] } = original;
   const leaveOut = (judgement: Judgement): null => {
     conversion.decisions.set(id, judgement);
     return null;
   };
-  if (meta['target-role']?.toLowerCase() === 'stopped')
-    return leaveOut(changed('the fence device is disabled, so it is left out'));
+  if (settings.targetRole === 'Stopped') return leaveOut(changed('the fence device is disabled, so it is left out'));
   if (conditionalParameters.length > 0)
     return leaveOut(
       blocking('the parameters of a fence device cannot depend on a rule in Nyx. Configure one device for each target'),
@@ -167,8 +166,8 @@ function importDevice(conversion: FencingConversion, original: PrimitiveModel): 
 
 function convertDevice(conversion: FencingConversion, device: PrimitiveModel): FenceDevice | null {
   const { model } = conversion;
-  const { id, agent, parameters, meta } = device;
-  const unfence = /\bunfencing\b/.test(meta.provides ?? '') || needsUnfencing(agent.type);
+  const { id, agent, parameters, otherMeta } = device;
+  const unfence = /\bunfencing\b/.test(otherMeta?.provides ?? '') || needsUnfencing(agent.type);
   const staysOff = [model.options.fencingAction, parameters.pcmk_reboot_action, parameters.action].includes('off');
   const timeoutsMs = [parameters.pcmk_off_timeout, parameters.pcmk_reboot_timeout].flatMap(
     (text) => parseIntervalMs(text ?? '') || [],

@@ -15,17 +15,15 @@ import { marked, resourceId } from '@nyx/foundation';
 import {
   type CloneModel,
   type ClusterModel,
-  type ConditionalMeta,
+  type ConditionalSettings,
   conditionText,
-  INFINITY,
-  type MetaAttributes,
   type PrimitiveModel,
-  parseIntervalMs,
-  parseScore,
   primitivesIn,
   type ResourceAgent,
   type ResourceModel,
+  readFlag,
   resourceActivity,
+  type Settings,
   setsPromotionScores,
 } from '@nyx/scheduler';
 import { nodeIn, writable } from './convert-constraints.ts';
@@ -48,11 +46,7 @@ const DRBD_HANDLERS = changed(
 
 const SECOND = 1000;
 
-export function flagOf(text: string | undefined, fallback: boolean): boolean {
-  const word = text?.trim().toLowerCase() ?? '';
-  if (['true', 'on', 'yes', 'y', '1'].includes(word)) return true;
-  return ['false', 'off', 'no', 'n', '0'].includes(word) ? false : fallback;
-}
+export const flagOf = (text: string | undefined, fallback: boolean): boolean => readFlag(text) ?? fallback;
 
 /** Converts a resource. If Nyx cannot run it, records the reason in `decisions` and returns `null`. */
 export function convertResource(conversion: ResourceConversion, model: ResourceModel): ResourceConfiguration | null {
@@ -68,23 +62,22 @@ export function convertResource(conversion: ResourceConversion, model: ResourceM
 
 function convertClone(conversion: ResourceConversion, model: CloneModel): CloneConfiguration | null {
   const { child } = model;
-  const meta = { ...conversion.model.resourceDefaults, ...model.meta };
-  const isPromotable = flagOf(meta.promotable, false);
+  const options = { ...conversion.model.resourceDefaults, ...model.settings };
+  const { promotable: isPromotable = false, interleave = false, ordered = false, notify = false } = options;
   const copied =
     child.kind === 'group'
       ? convertGroup(conversion, child, { isPromotable })
       : convertPrimitive(conversion, child, { isPromotable });
   if (!copied) return null;
-  const count = (name: string, fallback: number, minimum: number): number => {
-    const value = Number.parseInt(meta[name] ?? '', 10);
-    if (value === 0 && minimum > 0) conversion.decisions.set(model.id, withoutInstances(name));
-    return Number.isNaN(value) ? fallback : bounded(value, minimum, 1000);
+  const count = (name: string, value = 1): number => {
+    if (value === 0) conversion.decisions.set(model.id, withoutInstances(name));
+    return bounded(value, 1, 1000);
   };
   // Only an OCF agent can tell its instances apart, so Pacemaker makes any other clone anonymous.
   const isOcf = (child.kind === 'group' ? child.members : [child]).every(({ agent }) => agent.class === 'ocf');
-  const unique = isOcf && flagOf(meta['globally-unique'], false);
-  const perNode = unique ? count('clone-node-max', 1, 1) : 1;
-  const instances = meta['clone-max'] === undefined ? null : count('clone-max', 1, 1);
+  const unique = isOcf && options.unique === true;
+  const perNode = unique ? count('clone-node-max', options.perNode) : 1;
+  const instances = typeof options.instances === 'number' ? count('clone-max', options.instances) : null;
   const most = instances ?? 1000;
   const hasScores = !isPromotable || !isPromotedWithoutScores(conversion.model, model);
   if (!hasScores) conversion.decisions.set(model.id, WITHOUT_SCORES);
@@ -94,20 +87,24 @@ function convertClone(conversion: ResourceConversion, model: CloneModel): CloneC
     copied: { ...copied, meta: {} },
     instances,
     perNode,
-    minimum: Math.min(most, count('clone-min', 0, 0)),
+    minimum: Math.min(most, options.minimum ?? 0),
     unique,
-    interleave: flagOf(meta.interleave, false),
-    ordered: flagOf(meta.ordered, false),
-    notify: flagOf(meta.notify, false),
+    interleave,
+    ordered,
+    notify,
     promotion: isPromotable
       ? {
-          maximum: Math.min(most, count('promoted-max', 1, 1)),
-          perNode: Math.min(perNode, count('promoted-node-max', 1, 1)),
+          maximum: Math.min(most, count('promoted-max', options.promoted)),
+          perNode: Math.min(perNode, count('promoted-node-max', options.promotedPerNode)),
           hasScores,
         }
       : null,
     // The meta attributes of the wrapped resource take precedence over those of the clone.
-    meta: { ...convertMeta(model.meta), ...convertWhen(conversion, model.id, model.conditionalMeta), ...copied.meta },
+    meta: {
+      ...convertMeta(model.settings),
+      ...convertWhen(conversion, model.id, model.conditionalSettings),
+      ...copied.meta,
+    },
   };
 }
 
@@ -142,8 +139,9 @@ function convertGroup(
 ) {
   const members = model.members.flatMap((member) => convertPrimitive(conversion, member, clone) ?? []);
   if (members.length === 0) return null;
-  for (const name of ['ordered', 'collocated']) {
-    if (flagOf(model.meta[name], true)) continue;
+  const flags = { ordered: model.settings.ordered, collocated: readFlag(model.otherMeta?.collocated) };
+  for (const [name, value] of Object.entries(flags)) {
+    if (value !== false) continue;
     conversion.decisions.set(
       model.id,
       toDecide(`Nyx always colocates and orders group members, so "${name}=false" is ignored`),
@@ -153,7 +151,7 @@ function convertGroup(
     kind: 'group' as const,
     id: resourceId(conversion.nameOf(model.id)),
     members,
-    meta: { ...convertMeta(model.meta), ...convertWhen(conversion, model.id, model.conditionalMeta) },
+    meta: { ...convertMeta(model.settings), ...convertWhen(conversion, model.id, model.conditionalSettings) },
   };
 }
 
@@ -162,7 +160,7 @@ function convertPrimitive(
   model: PrimitiveModel,
   clone: Instances | null,
 ): PrimitiveConfiguration | null {
-  const { agent, meta } = model;
+  const { agent, settings } = model;
   const obstacle = obstacleOf(model);
   if (obstacle !== null) {
     conversion.decisions.set(model.id, blocking(obstacle));
@@ -201,8 +199,8 @@ function convertPrimitive(
     ),
     operations: convertOperations(conversion, model, clone),
     meta: {
-      ...(clone === null ? withoutRoles(convertMeta(meta)) : convertMeta(meta)),
-      ...convertWhen(conversion, model.id, model.conditionalMeta),
+      ...(clone === null ? withoutRoles(convertMeta(settings)) : convertMeta(settings)),
+      ...convertWhen(conversion, model.id, model.conditionalSettings),
     },
   };
 }
@@ -224,7 +222,7 @@ const withoutRoles = (meta: WrittenMeta): WrittenMeta =>
   meta.targetRole === 'Unpromoted' ? { ...meta, targetRole: 'Started' } : meta;
 
 function obstacleOf(model: PrimitiveModel): string | null {
-  const { agent, meta } = model;
+  const { agent, otherMeta: meta = {} } = model;
   if (agent.class === 'ocf' && agent.provider === 'pacemaker' && agent.type === 'remote')
     return 'Nyx does not support remote nodes yet. Install Nyx on that host and add it as a node';
   if (meta['remote-node'] !== undefined)
@@ -237,10 +235,10 @@ function obstacleOf(model: PrimitiveModel): string | null {
 export function convertWhen(
   { decisions, nodeNameOf }: Pick<ResourceConversion, 'decisions' | 'nodeNameOf'>,
   id: string,
-  conditional: readonly ConditionalMeta[] = [],
+  conditional: readonly ConditionalSettings[] = [],
 ): Pick<WrittenMeta, 'when'> {
-  const when = conditional.toReversed().flatMap(({ meta, condition }) => {
-    const settings = convertMeta(meta);
+  const when = conditional.toReversed().flatMap(({ settings: timed, condition }) => {
+    const settings = convertMeta(timed);
     const written = writable(condition, nodeNameOf);
     if (written === null)
       decisions.set(
@@ -252,68 +250,44 @@ export function convertWhen(
   return when.length === 0 ? {} : { when };
 }
 
-const MULTIPLE_ACTIVE: Readonly<Record<string, ResourceMeta['multipleActive']>> = {
-  stop_start: 'stop-start',
-  stop_unexpected: 'stop-unexpected',
-  stop_only: 'stop-only',
-  block: 'block',
-};
-const REQUIREMENTS = ['nothing', 'quorum', 'fencing', 'unfencing'] as const;
+/** The attributes that the import converts for every kind of resource. */
+export const CONVERTED_META = [
+  'priority',
+  'resource-stickiness',
+  'migration-threshold',
+  'failure-timeout',
+  'target-role',
+  'is-managed',
+  'maintenance',
+  'critical',
+  'requires',
+  'multiple-active',
+  'allow-migrate',
+  'built-in',
+];
 
-function scoreAs<Value>(text: string, convert: (score: number) => Value): Value | undefined {
-  const score = parseScore(text);
-  return score === null ? undefined : convert(score);
+const UNCHANGED = [
+  'priority',
+  'targetRole',
+  'isManaged',
+  'maintenance',
+  'critical',
+  'multipleActive',
+  'liveMigration',
+  'builtIn',
+] as const satisfies readonly (keyof Settings & keyof ResourceMeta)[];
+
+/** Converts the common settings, within the limits of a configuration. The options of a clone are handled elsewhere. */
+export function convertMeta(settings: Settings): WrittenMeta {
+  const { stickiness, migrationThreshold, failureTimeoutMs: timeoutMs, requires } = settings;
+  return {
+    ...Object.fromEntries(UNCHANGED.flatMap((name) => (name in settings ? [[name, settings[name]]] : []))),
+    ...(stickiness !== undefined && { stickiness: Math.max(0, stickiness) }),
+    ...(migrationThreshold !== undefined && { migrationThreshold: migrationThreshold || null }),
+    ...(timeoutMs !== undefined && { failureTimeoutMs: timeoutMs && bounded(timeoutMs, SECOND, 49 * DAY) }),
+    ...(requires && { requires }),
+  };
 }
-
-function failureTimeoutOf(text: string): number | null | undefined {
-  const ms = parseIntervalMs(text);
-  if (ms === null) return undefined;
-  return ms === 0 ? null : bounded(ms, SECOND, 49 * DAY);
-}
-
-function targetRoleOf(text: string): ResourceMeta['targetRole'] {
-  const role = text.toLowerCase();
-  if (role === 'stopped') return 'Stopped';
-  return ['slave', 'unpromoted'].includes(role) ? 'Unpromoted' : 'Started';
-}
-
-/** The CIB's attribute for each meta option, and its conversion. `undefined` leaves the option unset. */
-const META_SOURCES: {
-  readonly [Name in keyof ResourceMeta]: readonly [
-    attribute: string,
-    convert: (text: string) => ResourceMeta[Name] | undefined,
-  ];
-} = {
-  priority: ['priority', (text) => parseScore(text) ?? undefined],
-  stickiness: ['resource-stickiness', (text) => scoreAs(text, (score) => Math.max(0, score))],
-  migrationThreshold: [
-    'migration-threshold',
-    (text) => scoreAs(text, (count) => (count <= 0 || count >= INFINITY ? null : count)),
-  ],
-  failureTimeoutMs: ['failure-timeout', failureTimeoutOf],
-  targetRole: ['target-role', targetRoleOf],
-  isManaged: ['is-managed', (text) => flagOf(text, true)],
-  maintenance: ['maintenance', (text) => flagOf(text, false)],
-  critical: ['critical', (text) => flagOf(text, true)],
-  requires: ['requires', (text) => REQUIREMENTS.find((each) => each === text.toLowerCase())],
-  multipleActive: ['multiple-active', (text) => MULTIPLE_ACTIVE[text]],
-  liveMigration: ['allow-migrate', (text) => flagOf(text, false)],
-  builtIn: ['built-in', (text) => flagOf(text, true)],
-  retry: ['retry', (text) => flagOf(text, true)],
-};
-
-/** The attributes that {@link convertMeta} converts. */
-export const CONVERTED_META = Object.values(META_SOURCES).map(([attribute]) => attribute);
-
-/** Converts the common meta attributes. Options specific to clones and groups are handled elsewhere. */
-export const convertMeta = (meta: MetaAttributes): WrittenMeta =>
-  Object.fromEntries(
-    Object.entries(META_SOURCES).flatMap(([name, [attribute, convert]]) => {
-      const text = meta[attribute];
-      const value = text === undefined ? undefined : convert(text);
-      return value === undefined ? [] : [[name, value]];
-    }),
-  );
 
 /** Agents, units and init scripts that run the distributed lock manager or use it. */
 const LOCK_MANAGER_AGENT =

@@ -332,7 +332,8 @@ const FIXED: Readonly<Record<string, Judgement>> = {
   is_managed: USE_MAINTENANCE_COMMAND,
   maintenance: USE_MAINTENANCE_COMMAND,
 };
-export const isFixedByImport = (name: string): boolean => Object.hasOwn(FIXED, name);
+/** The same by the key of the setting. */
+export const isFixedByImport = (name: string): boolean => ['targetRole', 'isManaged', 'maintenance'].includes(name);
 
 /** The verdict for a time-based rule that cannot be imported. Only the values in effect now are kept. */
 const FIXED_BY_IMPORT = blocking(

@@ -1,6 +1,8 @@
 /** Small cluster models for tests, based on the reference deployment. */
+
 import type { ClusterModel, NodeModel, OperationRecord, PrimitiveModel, ResourceHistory } from '../src/index.ts';
 import { DEFAULT_OPTIONS } from '../src/index.ts';
+import { settingsIn } from '../src/settings/meta-attributes.ts';
 
 export const member = (name: string, id: string): NodeModel => ({
   id,
@@ -15,7 +17,7 @@ export const dummy = (id: string, meta: Readonly<Record<string, string>> = {}): 
   id,
   agent: { class: 'ocf', provider: 'heartbeat', type: 'Dummy' },
   parameters: {},
-  meta,
+  settings: settingsIn(meta),
   operations: [{ name: 'monitor', intervalMs: 10_000 }],
 });
 
@@ -31,7 +33,7 @@ export const twoNodes = (overrides: Partial<ClusterModel> = {}): ClusterModel =>
     {
       kind: 'group',
       id: 'nyx-service',
-      meta: { 'resource-stickiness': '100', 'migration-threshold': '3' },
+      settings: { stickiness: 100, migrationThreshold: 3 },
       members: [dummy('res_filesystem'), dummy('res_ip'), dummy('res_nginx')],
     },
   ],

@@ -9,6 +9,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type ClusterModel, inject, readCib, schedule } from '../src/index.ts';
+import { settingsIn } from '../src/settings/meta-attributes.ts';
 import { generateCluster } from '../tools/fuzz/generate.ts';
 import { serviceOn, twoNodes } from './models.ts';
 import {
@@ -124,16 +125,19 @@ describe('starting resources after a node is lost', () => {
     expect(startsBeforeFencing(model)).toBe(true);
   });
 
-  it.each(['quorum', 'nothing'])('does not wait with requires=%s for a resource that was stopped', (requires) => {
-    const model = lost({ history: [], resourceDefaults: { requires } });
-    expect(startsBeforeFencing(model)).toBe(true);
-  });
+  it.each(['quorum', 'nothing'] as const)(
+    'does not wait with requires=%s for a resource that was stopped',
+    (requires) => {
+      const model = lost({ history: [], resourceDefaults: { requires } });
+      expect(startsBeforeFencing(model)).toBe(true);
+    },
+  );
 });
 
 describe('a multiple-active resource', () => {
   const twice = (policy: string): ClusterModel =>
     twoNodes({
-      resourceDefaults: { 'multiple-active': policy },
+      resourceDefaults: settingsIn({ 'multiple-active': policy }),
       history: [...serviceOn('nyx-primary').filter(({ node }) => node === 'nyx-primary')].flatMap((entry) => [
         entry,
         { ...entry, node: 'nyx-secondary' },

@@ -15,6 +15,8 @@ import {
   settle,
 } from '../src/index.ts';
 import { configuredTree } from '../src/model/resource-tree.ts';
+import { INFINITY } from '../src/model/score.ts';
+import { metaAttributes } from '../src/settings/meta-attributes.ts';
 import { withPresentSettings } from '../src/settings/present-settings.ts';
 
 const ROUNDS_MAX = 5;
@@ -159,7 +161,7 @@ const OPERATIONS: ReadonlySet<string> = new Set(['probe', 'start', 'stop', 'moni
 function metaOf(model: ClusterModel, id: string): Readonly<Record<string, string>> | null {
   const base = id.replace(/(?::\d+)+$/, '');
   const find = (resource: ResourceModel, inherited: Readonly<Record<string, string>>): typeof inherited | null => {
-    const meta = { ...inherited, ...resource.meta };
+    const meta = { ...inherited, ...metaAttributes(resource.settings) };
     switch (resource.kind) {
       case 'primitive':
         return resource.id === base || resource.id === id
@@ -171,7 +173,7 @@ function metaOf(model: ClusterModel, id: string): Readonly<Record<string, string
         return find(resource.child, meta);
     }
   };
-  const defaults = model.resourceDefaults ?? {};
+  const defaults = metaAttributes(model.resourceDefaults ?? {});
   return model.resources.map((resource) => find(resource, defaults)).find((found) => found !== null) ?? null;
 }
 
@@ -209,14 +211,14 @@ export function recoveredTooEarly(model: ClusterModel, plan: Schedule): readonly
 }
 
 function withoutStickiness(resource: ResourceModel): ResourceModel {
-  const { 'resource-stickiness': _own, ...meta } = resource.meta;
+  const { stickiness: _own, ...settings } = resource.settings;
   switch (resource.kind) {
     case 'group':
-      return { ...resource, meta, members: resource.members.map((each) => withoutStickiness(each) as typeof each) };
+      return { ...resource, settings, members: resource.members.map((each) => withoutStickiness(each) as typeof each) };
     case 'clone':
-      return { ...resource, meta, child: withoutStickiness(resource.child) as typeof resource.child };
+      return { ...resource, settings, child: withoutStickiness(resource.child) as typeof resource.child };
     default:
-      return { ...resource, meta };
+      return { ...resource, settings };
   }
 }
 
@@ -228,7 +230,7 @@ export function stickyAndSettled(model: ClusterModel): ClusterModel | null {
   const present = withPresentSettings(model);
   const sticky: ClusterModel = {
     ...present,
-    resourceDefaults: { ...present.resourceDefaults, 'resource-stickiness': 'INFINITY' },
+    resourceDefaults: { ...present.resourceDefaults, stickiness: INFINITY },
     resources: present.resources.map(withoutStickiness),
   };
   const { model: end, settled } = settle(sticky, {}, ROUNDS_MAX);
@@ -330,7 +332,7 @@ export function constraintsContradict(model: ClusterModel): boolean {
       pairs.filter(({ ends }) => ends.includes(left) && ends.includes(right)).length > 1 || reaches(others, left, right)
     );
   });
-  const unfences = model.resources.some((resource) => resource.meta.provides?.includes('unfencing') === true);
+  const unfences = model.resources.some((resource) => resource.otherMeta?.provides?.includes('unfencing') === true);
   const mayNotFit = model.options.placementStrategy !== 'default';
   return isTied || unfences || mayNotFit || hasLoop(orderLinks);
 }

@@ -2,7 +2,9 @@
  * `cibadmin --query`: a read-only view of the cluster in the format of Pacemaker's CIB. It contains the parts that
  * agents read: nodes with their attributes, resources, and operation results.
  */
+
 import type { ClusterModel, OperationRecord, ResourceModel } from '@nyx/scheduler';
+import { metaAttributes } from '@nyx/scheduler';
 import type { AttributeTable } from '../replicated/state/agent-attributes.ts';
 import { elementsAt } from './element-path.ts';
 import { PROGRAM_EXIT } from './exit-codes.ts';
@@ -93,8 +95,8 @@ const nodeElement = ({ id, name, attributes, utilization = {} }: ClusterModel['n
   ]);
 
 function resourceElement(resource: ResourceModel): XmlElementText {
-  const { id, kind, meta } = resource;
-  const metaBlock = block('meta_attributes', `${id}-meta_attributes`, meta);
+  const { id, kind, settings } = resource;
+  const metaBlock = block('meta_attributes', `${id}-meta_attributes`, metaAttributes(settings));
   switch (kind) {
     case 'primitive': {
       const { agent, utilization = {} } = resource;

@@ -1,5 +1,5 @@
 /** `crm_resource` and `crm_simulate`: resource locations, bans, meta attributes, utilization, operations and plans. */
-import { type OperationRecord, type ResourceModel, resourceActivity } from '@nyx/scheduler';
+import { metaAttributes, type OperationRecord, type ResourceModel, resourceActivity } from '@nyx/scheduler';
 import { findAttribute } from '../replicated/state/agent-attributes.ts';
 import { PROGRAM_EXIT } from './exit-codes.ts';
 import { baseName, nodeNamed, primitiveNamed, primitivesIn } from './known-names.ts';
@@ -107,7 +107,8 @@ function readMeta({ model }: KnownCluster, options: Options, command: 'get' | 's
     const owner = resources.find((each) => primitivesIn(each).includes(primitive));
     if (!owner) return undefined;
     const inner = owner.kind === 'primitive' ? [] : owner.kind === 'group' ? owner.members : [owner.child];
-    return valueIn(inner) ?? (Object.hasOwn(owner.meta, name) ? owner.meta[name] : undefined);
+    const meta = metaAttributes(owner.settings);
+    return valueIn(inner) ?? (Object.hasOwn(meta, name) ? meta[name] : undefined);
   };
   const value = valueIn(model.resources);
   if (value === undefined) throw new ProgramFailure(PROGRAM_EXIT.noSuch, `${name} is not set`);

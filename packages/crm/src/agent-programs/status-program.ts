@@ -100,7 +100,7 @@ type Activity = ReadonlyMap<string, ResourceActivity>;
 
 function resourceElement(model: ClusterModel, resource: ResourceModel, activity: Activity): XmlElementText {
   const { id } = resource;
-  const managed = resource.meta['is-managed'] !== 'false';
+  const managed = resource.settings.isManaged ?? true;
   switch (resource.kind) {
     case 'primitive':
       return instanceElement(model, resource, activity.get(id), id);
@@ -109,7 +109,7 @@ function resourceElement(model: ClusterModel, resource: ResourceModel, activity:
       return element('group', { id, number_resources: members.length, managed, disabled: false }, members);
     }
     case 'clone': {
-      const isUnique = resource.meta['globally-unique'] === 'true';
+      const isUnique = resource.settings.unique === true;
       const inner = primitivesIn(resource);
       const instances = [...activity.values()].flatMap((each) => {
         const primitive = inner.find((candidate) => candidate.id === baseName(each.resource));
@@ -117,7 +117,7 @@ function resourceElement(model: ClusterModel, resource: ResourceModel, activity:
         // name that they know themselves by.
         return primitive ? [instanceElement(model, primitive, each, isUnique ? each.resource : primitive.id)] : [];
       });
-      const facts = { id, multi_state: resource.meta.promotable === 'true', unique: isUnique, managed };
+      const facts = { id, multi_state: resource.settings.promotable === true, unique: isUnique, managed };
       return element(resource.kind, { ...facts, disabled: false, failed: false, failure_ignored: false }, instances);
     }
   }

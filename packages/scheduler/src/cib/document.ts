@@ -1,7 +1,9 @@
 /** An indexed CIB document, and functions to read attributes, references, scores and booleans from it. */
+
 import { parseScore } from '../model/score.ts';
 import { parseIntervalMs } from '../rules/calendar.ts';
 import type { Clock } from '../rules/time-zone.ts';
+import { readFlag } from '../settings/meta-attributes.ts';
 import { errorAt, type XmlElement } from './xml-tree.ts';
 
 export interface CibDocument {
@@ -14,16 +16,8 @@ export interface CibDocument {
   readonly templateUsers: ReadonlyMap<string, readonly string[]>;
 }
 
-const TRUE_WORDS = new Set(['true', 'on', 'yes', 'y', '1']);
-const FALSE_WORDS = new Set(['false', 'off', 'no', 'n', '0']);
-
 /** Parses a boolean. Returns `fallback` if the text is missing or invalid. */
-export function readBoolean(text: string | undefined, fallback: boolean): boolean {
-  const word = text?.trim().toLowerCase();
-  if (word === undefined) return fallback;
-  if (TRUE_WORDS.has(word)) return true;
-  return FALSE_WORDS.has(word) ? false : fallback;
-}
+export const readBoolean = (text: string | undefined, fallback: boolean): boolean => readFlag(text) ?? fallback;
 
 export const readInterval = (text: string | undefined): number =>
   text === undefined ? 0 : (parseIntervalMs(text) ?? 0);

@@ -200,7 +200,7 @@ describe('the model read from a CIB', () => {
       `<meta_attributes id="${id}"><nvpair id="${id}-t" name="target-role" value="${value}"/></meta_attributes>`;
     const model = readCib(cib(`<group id="site">${meta('m', 'Stopped')}${DUMMY}</group>`), { nowMs: 0 });
     const [group] = model.resources;
-    expect(group).toMatchObject({ meta: { 'target-role': 'Stopped' }, members: [{ id: 'web', meta: {} }] });
+    expect(group).toMatchObject({ settings: { targetRole: 'Stopped' }, members: [{ id: 'web', settings: {} }] });
     expect(schedule(model).assignment.resources).toMatchObject([{ resource: 'web', nextNode: null }]);
   });
 

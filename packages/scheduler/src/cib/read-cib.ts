@@ -9,6 +9,7 @@
 import type { ClusterModel, FencingLevel } from '../model/cluster-model.ts';
 import { configuredTree } from '../model/resource-tree.ts';
 import type { Clock } from '../rules/time-zone.ts';
+import { settingsIn } from '../settings/meta-attributes.ts';
 import { attributeBlocks, mergeBlocks } from './attribute-blocks.ts';
 import { type CibDocument, readBoolean } from './document.ts';
 import { parseXml } from './parse-xml.ts';
@@ -103,7 +104,7 @@ function modelOf(document: CibDocument, nowMs: number, timeZone: string | undefi
     fenceDevices: [],
     fencingLevels: readFencingLevels(configuration),
     resources,
-    resourceDefaults: stopsAll(written) ? { ...defaults, 'target-role': 'Stopped' } : defaults,
+    resourceDefaults: { ...settingsIn(defaults), ...(stopsAll(written) && { targetRole: 'Stopped' }) },
     ...(conditionalDefaults.length > 0 ? { conditionalDefaults } : {}),
     operationDefaults: readSettings(operationDefaults),
     ...(conditionalOnFail.length === 0 ? {} : { conditionalOnFail }),

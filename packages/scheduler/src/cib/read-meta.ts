@@ -1,5 +1,6 @@
 /** Reads a resource's meta attributes from a CIB: its own, the inherited ones, and the applicable defaults. */
-import type { ConditionalMeta, ResourceAgent } from '../model/resource.ts';
+import type { ConditionalSettings, ResourceAgent, ResourceModel } from '../model/resource.ts';
+import { SETTING_NAMES, settingsIn } from '../settings/meta-attributes.ts';
 import { type AttributeBlock, attributeBlocks, mergeBlocks, splitByTime, type TimedBlock } from './attribute-blocks.ts';
 import { addMissing, type CibDocument } from './document.ts';
 import type { XmlElement } from './xml-tree.ts';
@@ -43,20 +44,20 @@ export function readOwnMeta(
 }
 
 /**
- * Returns the meta attributes with time-based rules that the resource itself sets, as fields to merge into the
+ * Returns the settings with time-based rules that the resource itself sets, as fields to merge into the
  * resource's model.
  */
-export function readConditionalMeta(
+export function readConditionalSettings(
   context: ResourceContext,
   parents: readonly (XmlElement | undefined)[],
   agent?: ResourceAgent,
-): { readonly conditionalMeta?: readonly ConditionalMeta[] } {
+): { readonly conditionalSettings?: readonly ConditionalSettings[] } {
   const { timed } = ownBlocks(context, parents, agent);
-  return timed.length === 0 ? {} : { conditionalMeta: timed.map(asConditionalMeta) };
+  return timed.length === 0 ? {} : { conditionalSettings: timed.map(asConditionalSettings) };
 }
 
-export const asConditionalMeta = ({ values, condition }: TimedBlock): ConditionalMeta => ({
-  meta: modernNames(values),
+export const asConditionalSettings = ({ values, condition }: TimedBlock): ConditionalSettings => ({
+  settings: settingsIn(modernNames(values)),
   condition,
 });
 
@@ -104,7 +105,12 @@ export function defaultsOf(
  * Returns `own` plus the defaults that are specific to the agent. A default is omitted if the parent resource sets that
  * attribute, because the inherited value takes precedence.
  */
-export function completeMeta(context: ResourceContext, own: Meta, inherited: Meta, agent?: ResourceAgent): Meta {
+export function ownSettings(
+  context: ResourceContext,
+  own: Meta,
+  inherited: Meta,
+  agent?: ResourceAgent,
+): Pick<ResourceModel, 'settings' | 'otherMeta'> {
   const meta: Meta = { ...own };
   const defaults = defaultsOf(context.document, context.blocks, context.writtenOptions, agent);
   addMissing(
@@ -113,5 +119,6 @@ export function completeMeta(context: ResourceContext, own: Meta, inherited: Met
       ([name, value]) => context.defaults[name] !== value && !Object.hasOwn(inherited, name),
     ),
   );
-  return meta;
+  const others = Object.entries(meta).filter(([name]) => !SETTING_NAMES.has(name));
+  return { settings: settingsIn(meta), ...(others.length > 0 && { otherMeta: Object.fromEntries(others) }) };
 }

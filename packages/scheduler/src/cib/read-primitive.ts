@@ -4,7 +4,7 @@
 import type { PrimitiveModel, ResourceAgent } from '../model/resource.ts';
 import { attributeBlocks, mergeBlocks, splitByNode, splitByTime } from './attribute-blocks.ts';
 import { requiredAttribute, resolveReference } from './document.ts';
-import { completeMeta, type Meta, type ResourceContext, readConditionalMeta, readOwnMeta } from './read-meta.ts';
+import { type Meta, ownSettings, type ResourceContext, readConditionalSettings, readOwnMeta } from './read-meta.ts';
 import { readOperations } from './read-operations.ts';
 import { errorAt, type XmlElement } from './xml-tree.ts';
 
@@ -59,8 +59,8 @@ export function readPrimitive(
     agent,
     parameters,
     ...(conditionalParameters.length > 0 ? { conditionalParameters } : {}),
-    meta: completeMeta(context, readOwnMeta(context, sources, agent), inherited, agent),
-    ...readConditionalMeta(context, sources, agent),
+    ...ownSettings(context, readOwnMeta(context, sources, agent), inherited, agent),
+    ...readConditionalSettings(context, sources, agent),
     operations: readOperations(context, element, template, agent),
     utilization: Object.fromEntries(
       Object.entries(utilization).map(([name, value]) => [name, Number.parseInt(value, 10) || 0]),

@@ -1,14 +1,14 @@
 /** Reads primitives, groups and clones from a CIB. */
-import type { CloneModel, ConditionalMeta, GroupModel, MetaAttributes, ResourceModel } from '../model/resource.ts';
+import type { CloneModel, ConditionalSettings, GroupModel, MetaAttributes, ResourceModel } from '../model/resource.ts';
 import { attributeBlocks, splitByTime } from './attribute-blocks.ts';
 import { type CibDocument, requiredAttribute, resolveReference } from './document.ts';
 import {
-  asConditionalMeta,
-  completeMeta,
+  asConditionalSettings,
   defaultsOf,
   type Meta,
+  ownSettings,
   type ResourceContext,
-  readConditionalMeta,
+  readConditionalSettings,
   readOwnMeta,
 } from './read-meta.ts';
 import { readPrimitive } from './read-primitive.ts';
@@ -18,8 +18,8 @@ import { childOf, childrenOf, errorAt, type XmlElement } from './xml-tree.ts';
 export interface ResourcesRead {
   readonly resources: readonly ResourceModel[];
   readonly defaults: MetaAttributes;
-  /** The default meta attributes that have time-based rules. */
-  readonly conditionalDefaults: readonly ConditionalMeta[];
+  /** The default settings that have time-based rules. */
+  readonly conditionalDefaults: readonly ConditionalSettings[];
 }
 
 export function readResources(document: CibDocument, writtenOptions: Readonly<Record<string, string>>): ResourcesRead {
@@ -42,7 +42,7 @@ export function readResources(document: CibDocument, writtenOptions: Readonly<Re
   return {
     resources,
     defaults: context.defaults,
-    conditionalDefaults: timed.map(asConditionalMeta),
+    conditionalDefaults: timed.map(asConditionalSettings),
   };
 }
 
@@ -88,8 +88,8 @@ function readGroup(
   return {
     kind: 'group',
     id: requiredAttribute(element, 'id'),
-    meta: { ...ordering, ...completeMeta(context, own, inherited) },
-    ...readConditionalMeta(context, [element]),
+    ...ownSettings(context, { ...ordering, ...own }, inherited),
+    ...readConditionalSettings(context, [element]),
     members,
   };
 }
@@ -106,8 +106,8 @@ function readClone(context: ResourceContext, written: XmlElement): CloneModel | 
   return {
     kind: 'clone',
     id: requiredAttribute(element, 'id'),
-    meta: completeMeta(context, own, {}),
-    ...readConditionalMeta(context, [element]),
+    ...ownSettings(context, own, {}),
+    ...readConditionalSettings(context, [element]),
     child,
   };
 }

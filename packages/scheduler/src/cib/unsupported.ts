@@ -21,8 +21,9 @@ export function refuseSettings(document: CibDocument, model: ClusterModel): void
   for (const resource of model.resources) {
     const group = resource.kind === 'clone' ? resource.child : resource;
     if (group.kind !== 'group') continue;
-    const meta = { ...model.resourceDefaults, ...resource.meta, ...group.meta };
-    const name = ['ordered', 'collocated'].find((each) => !readBoolean(meta[each], true));
+    const isOrdered = group.settings.ordered ?? resource.settings.ordered ?? model.resourceDefaults?.ordered ?? true;
+    const isCollocated = readBoolean(group.otherMeta?.collocated ?? resource.otherMeta?.collocated, true);
+    const name = !isOrdered ? 'ordered' : !isCollocated ? 'collocated' : undefined;
     if (name === undefined) continue;
     const problem = `the group "${group.id}" sets or inherits ${name}=false, which Nyx does not support`;
     refuse(document.byId.get(group.id) ?? document.root, problem);

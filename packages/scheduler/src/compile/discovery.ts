@@ -2,14 +2,16 @@
 
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { LocationConstraint } from '../model/constraint.ts';
-import type { MetaAttributes, PrimitiveModel } from '../model/resource.ts';
+import type { PrimitiveModel } from '../model/resource.ts';
+import type { Settings } from '../model/settings.ts';
 import { holds } from '../rules/evaluate.ts';
+import { metaAttributes } from '../settings/meta-attributes.ts';
 import { attributesOf } from './node-attributes.ts';
 
 /** Returns the nodes that may be probed for a primitive. `parents` are the IDs of its group and its clone. */
 export type Discovery = (
   primitive: PrimitiveModel,
-  meta: MetaAttributes,
+  settings: Settings,
   parents: readonly string[],
 ) => ReadonlySet<string>;
 
@@ -24,13 +26,13 @@ export function discoveryIn(model: ClusterModel): Discovery {
   const nodes = model.nodes.map((node) => ({ name: node.name, attributes: attributesOf(model, node) }));
   const { nowMs, timeZone } = model;
 
-  return ({ id, parameters }, meta, parents) => {
+  return ({ id, parameters }, settings, parents) => {
     const locations = [id, ...parents].flatMap((each) => byResource.get(each) ?? []);
     if (locations.length === 0) return everywhere;
     const isExclusive = locations.some(({ discovery }) => discovery === 'exclusive');
     const probed = nodes.filter(({ name, attributes }) => {
       const nodeAttribute = (attribute: string): string | null => attributes.get(attribute) ?? null;
-      const context = { nowMs, timeZone, nodeAttribute, parameters, meta };
+      const context = { nowMs, timeZone, nodeAttribute, parameters, meta: metaAttributes(settings) };
       const matching = locations.filter(
         ({ node, rules = [] }) => node === name || rules.some(({ condition }) => holds(condition, context)),
       );

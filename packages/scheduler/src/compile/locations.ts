@@ -4,6 +4,7 @@ import type { ClusterModel } from '../model/cluster-model.ts';
 import type { ConstraintRole, LocationConstraint, LocationRule } from '../model/constraint.ts';
 import { INFINITY, parseScore } from '../model/score.ts';
 import { holds } from '../rules/evaluate.ts';
+import { metaAttributes } from '../settings/meta-attributes.ts';
 import type { Slot } from './slot.ts';
 
 /** What one constraint says about one node. */
@@ -47,14 +48,20 @@ export function compileLocations(
 function matchesOf(
   { nowMs, timeZone }: ClusterModel,
   constraint: LocationConstraint,
-  { primitive, meta }: Slot,
+  { primitive, settings }: Slot,
   nodes: Nodes,
 ): readonly Location[] {
   const { node, role, score = 0, rules = [] } = constraint;
   if (node !== undefined) return [{ node, constraint, role, score }];
   return [...nodes].flatMap(([name, { attributes }]) => {
     const nodeAttribute = (attribute: string): string | null => attributes.get(attribute) ?? null;
-    const context = { nowMs, timeZone, nodeAttribute, parameters: primitive.parameters, meta };
+    const context = {
+      nowMs,
+      timeZone,
+      nodeAttribute,
+      parameters: primitive.parameters,
+      meta: metaAttributes(settings),
+    };
     return rules
       .filter(({ condition }) => holds(condition, context))
       .map((rule) => ({ node: name, constraint, role: rule.role ?? role, score: scoreOf(rule, attributes) }));

@@ -1,11 +1,11 @@
-/** Flattens the tree of configured resources into slots, and resolves the inheritance of their meta attributes. */
+/** Flattens the tree of configured resources into slots, each with the settings that it inherits. */
 
 import { NyxError, t } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
-import type { MetaAttributes, PrimitiveModel, ResourceAgent, ResourceModel } from '../model/resource.ts';
+import type { PrimitiveModel, ResourceAgent, ResourceModel } from '../model/resource.ts';
 import { configuredTree, primitivesIn } from '../model/resource-tree.ts';
 import { type Discovery, discoveryIn } from './discovery.ts';
-import { cloneSettings, isFenceDevice, type SettingsContext, slotSettings } from './settings.ts';
+import { cloneSettings, inheritedSettings, isFenceDevice, type SettingsContext, slotSettings } from './settings.ts';
 import type { CloneSettings, Slot } from './slot.ts';
 
 /** A top-level primitive, group or clone. */
@@ -17,9 +17,6 @@ export interface CompiledResource {
 }
 
 const SLOTS_MAX = 100_000;
-
-/** Interchangeable instances have no reason to trade nodes. */
-const CLONE_DEFAULTS: MetaAttributes = { 'resource-stickiness': '1' };
 
 /**
  * Returns the resources in configuration order. The model's time-based settings must be resolved already. Throws
@@ -44,30 +41,24 @@ const hasUnfencing = ({ fenceDevices, resources }: ClusterModel): boolean =>
   resources.flatMap(configuredTree).some(concernsUnfencing);
 
 const concernsUnfencing = (resource: ResourceModel): boolean =>
-  resource.meta.requires === 'unfencing' ||
-  (resource.kind === 'primitive' && isFenceDevice(resource) && resource.meta.provides === 'unfencing');
+  resource.settings.requires === 'unfencing' ||
+  (resource.kind === 'primitive' && isFenceDevice(resource) && resource.otherMeta?.provides === 'unfencing');
 
 function compileResource(context: SettingsContext, discovery: Discovery, definition: ResourceModel): CompiledResource {
   const { model } = context;
   const clone = definition.kind === 'clone' ? cloneSettings(model, definition) : null;
   const content = definition.kind === 'clone' ? definition.child : definition;
   const group = content.kind === 'group' ? content : null;
-  const inherited = {
-    ...(clone && CLONE_DEFAULTS),
-    ...model.resourceDefaults,
-    ...(clone && definition.meta),
-    ...group?.meta,
-  };
   const members = primitivesIn(content).map((primitive): Slot => {
-    const meta = { ...inherited, ...primitive.meta };
+    const settings = inheritedSettings(model, [primitive, content, definition]);
     return {
-      ...slotSettings(context, primitive, meta, clone),
+      ...slotSettings(context, primitive, settings, clone),
       id: primitive.id,
       primitive,
       top: definition.id,
       group: group?.id ?? null,
       instance: null,
-      discoverableOn: discovery(primitive, meta, [definition.id, content.id]),
+      discoverableOn: discovery(primitive, settings, [definition.id, content.id]),
       isRemoved: false,
     };
   });
@@ -84,8 +75,8 @@ export const instanceSlot = (member: Slot, clone: CloneSettings, number: number)
 
 /** Returns the slot of a resource that only the history knows. It is never probed. */
 export function removedSlot(model: ClusterModel, id: string, agent: ResourceAgent): Slot {
-  const primitive: PrimitiveModel = { kind: 'primitive', id, agent, parameters: {}, meta: {}, operations: [] };
-  const meta = { ...model.resourceDefaults, ...(!model.options.stopRemovedResources && { 'is-managed': 'false' }) };
+  const primitive: PrimitiveModel = { kind: 'primitive', id, agent, parameters: {}, settings: {}, operations: [] };
+  const settings = { ...model.resourceDefaults, ...(!model.options.stopRemovedResources && { isManaged: false }) };
   return {
     id,
     primitive,
@@ -94,7 +85,7 @@ export function removedSlot(model: ClusterModel, id: string, agent: ResourceAgen
     instance: null,
     discoverableOn: new Set(),
     isRemoved: true,
-    ...slotSettings({ model, hasUnfencing: false }, primitive, meta, null),
+    ...slotSettings({ model, hasUnfencing: false }, primitive, settings, null),
     // It may have been a clone, so copies on several nodes are no reason to block it.
     multipleActive: 'stop-start',
   };

@@ -1,45 +1,54 @@
-/** Reads the settings of a slot and of a clone from meta attributes, with the defaults of the model. */
+/** Resolves the inheritance of settings, and derives what they mean for a slot and for a clone in this cluster. */
 
 import { NyxError, t } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
-import type { CloneModel, MetaAttributes, PrimitiveModel } from '../model/resource.ts';
+import type { CloneModel, PrimitiveModel, ResourceModel } from '../model/resource.ts';
 import { primitivesIn } from '../model/resource-tree.ts';
 import { INFINITY } from '../model/score.ts';
-import { metaDurationMs, metaFlag, metaNumber, metaScore } from '../settings/meta.ts';
+import { type AllSettings, DEFAULT_SETTINGS, type Settings } from '../model/settings.ts';
 import type { CloneSettings, Slot } from './slot.ts';
 
 /** Far above any real clone. It keeps a hostile CIB from exhausting the memory. */
 const INSTANCES_MAX = 1000;
+
+/** Returns what a resource sets or inherits. `lineage` is the resource and then its parents, and the nearest one wins. */
+export function inheritedSettings({ resourceDefaults }: ClusterModel, lineage: readonly ResourceModel[]): Settings {
+  // Interchangeable instances have no reason to trade nodes.
+  const ofClone = lineage.at(-1)?.kind === 'clone' ? { stickiness: 1 } : {};
+  return Object.assign(ofClone, resourceDefaults, ...lineage.map(({ settings }) => settings).reverse());
+}
+
+export const withDefaults = (settings: Settings): AllSettings => ({ ...DEFAULT_SETTINGS, ...settings });
 
 /** A systemd unit or an init script cannot be told its instance number. */
 const takesParameters = (primitive: PrimitiveModel): boolean =>
   primitive.agent.class === 'ocf' || isFenceDevice(primitive);
 
 /** Throws `NYX_SCHEDULER_INVALID_MODEL` if the clone has too many instances. */
-export function cloneSettings(model: ClusterModel, { id, meta: own, child }: CloneModel): CloneSettings {
-  const meta = { ...model.resourceDefaults, ...own };
-  const instances = metaNumber(meta, 'clone-max', model.nodes.length);
+export function cloneSettings(model: ClusterModel, clone: CloneModel): CloneSettings {
+  const { id, child } = clone;
+  const options = withDefaults(inheritedSettings(model, [clone]));
+  const { perNode, promotable } = options;
+  const instances = options.instances ?? model.nodes.length;
   if (instances > INSTANCES_MAX) {
     const message = t`"${id}" would have ${instances} instances; the limit is ${INSTANCES_MAX}`;
     throw new NyxError('NYX_SCHEDULER_INVALID_MODEL', message, { data: { resource: id } });
   }
-  const perNode = metaNumber(meta, 'clone-node-max', 1);
-  const isUnique = metaFlag(meta, 'globally-unique', perNode > 1) && primitivesIn(child).every(takesParameters);
-  const isPromotable = metaFlag(meta, 'promotable', false);
+  const isUnique = (options.unique ?? perNode > 1) && primitivesIn(child).every(takesParameters);
   return {
     id,
     instances,
     // An agent cannot tell two interchangeable instances on one node apart.
     perNode: isUnique ? perNode : Math.min(perNode, 1),
-    isPromotable,
-    promoted: isPromotable ? metaNumber(meta, 'promoted-max', 1) : 0,
-    promotedPerNode: isPromotable ? metaNumber(meta, 'promoted-node-max', 1) : 0,
-    hasPromotionScores: metaFlag(meta, 'promotion-scores', true),
+    isPromotable: promotable,
+    promoted: promotable ? options.promoted : 0,
+    promotedPerNode: promotable ? options.promotedPerNode : 0,
+    hasPromotionScores: options.hasPromotionScores,
     isUnique,
-    isOrdered: metaFlag(meta, 'ordered', false),
-    isInterleaved: metaFlag(meta, 'interleave', false),
-    notifies: metaFlag(meta, 'notify', false),
-    minimum: metaNumber(meta, 'clone-min', 0),
+    isOrdered: options.ordered,
+    isInterleaved: options.interleave,
+    notifies: options.notify,
+    minimum: options.minimum,
   };
 }
 
@@ -49,42 +58,36 @@ export interface SettingsContext {
   readonly hasUnfencing: boolean;
 }
 
-type Settings = Omit<Slot, 'id' | 'primitive' | 'top' | 'group' | 'instance' | 'discoverableOn' | 'isRemoved'>;
+type SlotSettings = Omit<Slot, 'id' | 'primitive' | 'top' | 'group' | 'instance' | 'discoverableOn' | 'isRemoved'>;
 
-/** `meta` includes the inherited attributes. */
+/** `settings` includes the inherited ones. */
 export function slotSettings(
   context: SettingsContext,
   primitive: PrimitiveModel,
-  meta: MetaAttributes,
+  settings: Settings,
   clone: CloneSettings | null,
-): Settings {
-  const { options } = context.model;
-  const requires = requirementOf(context, primitive, meta);
-  const threshold = metaScore(meta, 'migration-threshold', INFINITY);
+): SlotSettings {
+  const all = withDefaults(settings);
+  const { targetRole } = all;
+  const requires = requirementOf(context, primitive, all);
   return {
-    meta,
+    settings,
     requires,
-    ignoresLostNodes: options.fencingEnabled && (requires === 'quorum' || requires === 'nothing'),
-    control: controlOf(context.model, meta),
-    targetRole: targetRoleOf(meta, clone),
-    priority: metaScore(meta, 'priority', 0),
-    stickiness: metaScore(meta, 'resource-stickiness', 0),
-    isCritical: metaFlag(meta, 'critical', true),
-    migrationThreshold: threshold > 0 ? threshold : Infinity,
-    failureTimeoutMs: metaDurationMs(meta, 'failure-timeout'),
-    multipleActive: MULTIPLE_ACTIVE.get(meta['multiple-active']) ?? 'stop-start',
-    allowsLiveMigration: clone === null && metaFlag(meta, 'allow-migrate', false),
+    ignoresLostNodes: context.model.options.fencingEnabled && (requires === 'quorum' || requires === 'nothing'),
+    control: controlOf(context.model, all),
+    targetRole: targetRole === 'Stopped' || (targetRole === 'Unpromoted' && clone?.isPromotable) ? targetRole : null,
+    priority: all.priority,
+    stickiness: all.stickiness,
+    isCritical: all.critical,
+    migrationThreshold: all.migrationThreshold === 0 ? Infinity : (all.migrationThreshold ?? INFINITY),
+    failureTimeoutMs: all.failureTimeoutMs ?? 0,
+    multipleActive: all.multipleActive,
+    allowsLiveMigration: clone === null && all.liveMigration,
     utilization: primitive.utilization ? new Map(Object.entries(primitive.utilization)) : NO_UTILIZATION,
   };
 }
 
 export const NO_UTILIZATION: Slot['utilization'] = new Map();
-
-const MULTIPLE_ACTIVE = new Map<string | undefined, Slot['multipleActive']>([
-  ['stop_unexpected', 'stop-unexpected'],
-  ['stop_only', 'stop-only'],
-  ['block', 'block'],
-]);
 
 /** True for a fence device that a CIB configures as a resource. */
 export const isFenceDevice = ({ agent }: Pick<PrimitiveModel, 'agent'>): boolean => agent.class === 'stonith';
@@ -92,22 +95,15 @@ export const isFenceDevice = ({ agent }: Pick<PrimitiveModel, 'agent'>): boolean
 function requirementOf(
   { model, hasUnfencing }: SettingsContext,
   primitive: PrimitiveModel,
-  { requires }: MetaAttributes,
+  { requires }: AllSettings,
 ): Slot['requires'] {
   if (requires === 'nothing' || requires === 'quorum') return requires;
   // A fence device cannot wait for the fencing that it is needed for.
   if (!model.options.fencingEnabled || isFenceDevice(primitive)) return 'quorum';
-  if (requires === 'fencing' || requires === 'unfencing') return requires;
-  return hasUnfencing ? 'unfencing' : 'fencing';
+  return requires ?? (hasUnfencing ? 'unfencing' : 'fencing');
 }
 
-export function controlOf({ options, isObserved }: ClusterModel, meta: MetaAttributes): Slot['control'] {
-  if (options.maintenanceMode || metaFlag(meta, 'maintenance', false)) return 'maintenance';
-  return !isObserved && metaFlag(meta, 'is-managed', true) ? 'managed' : 'unmanaged';
-}
-
-export function targetRoleOf(meta: MetaAttributes, clone: CloneSettings | null): Slot['targetRole'] {
-  const role = meta['target-role']?.toLowerCase();
-  if (role === 'stopped') return 'Stopped';
-  return clone?.isPromotable && (role === 'unpromoted' || role === 'slave') ? 'Unpromoted' : null;
+function controlOf({ options, isObserved }: ClusterModel, { maintenance, isManaged }: AllSettings): Slot['control'] {
+  if (options.maintenanceMode || maintenance) return 'maintenance';
+  return !isObserved && isManaged ? 'managed' : 'unmanaged';
 }

@@ -1,6 +1,7 @@
 /** What the configuration says about one thing that needs a node, after all inheritance has been resolved. */
 
-import type { MetaAttributes, PrimitiveModel } from '../model/resource.ts';
+import type { PrimitiveModel } from '../model/resource.ts';
+import type { Settings } from '../model/settings.ts';
 
 /** A primitive outside a clone, or one primitive of one clone instance. */
 export interface Slot {
@@ -8,8 +9,8 @@ export interface Slot {
   readonly id: string;
   /** The definition. For a resource that only the history knows, it has just the ID and the agent. */
   readonly primitive: PrimitiveModel;
-  /** The meta attributes that are in effect now. Agents receive them. */
-  readonly meta: MetaAttributes;
+  /** What the primitive sets or inherits now. Agents receive it as meta attributes. */
+  readonly settings: Settings;
   /** The ID of the outermost group or clone that contains the primitive, or its own ID. */
   readonly top: string;
   /** The ID of the group that the primitive is a member of, without an instance number. */

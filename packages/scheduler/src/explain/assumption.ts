@@ -200,5 +200,5 @@ function readFailure(model: ClusterModel, resource: string, operation: string, n
 /** True if the resource is a promotable clone or a part of one. A move then applies to its promoted role. */
 export function isPromotable({ resources }: ClusterModel, resource: string): boolean {
   const top = resources.find((each) => configuredTree(each).some(({ id }) => id === resource));
-  return top?.kind === 'clone' && top.meta.promotable === 'true';
+  return top?.kind === 'clone' && top.settings.promotable === true;
 }

@@ -10,10 +10,10 @@ const [HERE, THERE] = ['nyx-primary', 'nyx-secondary'];
 const read = readCondition('pingd < 1 or not defined pingd');
 const reachable = read.ok ? [{ id: '1', score: -INFINITY, condition: read.condition }] : [];
 
-const gateway = (meta: CloneModel['meta'] = {}): CloneModel => ({
+const gateway = (settings: CloneModel['settings'] = {}): CloneModel => ({
   kind: 'clone',
   id: 'gateway',
-  meta,
+  settings,
   child: {
     ...dummy('gateway'),
     agent: { class: 'ocf', provider: 'pacemaker', type: 'ping' },
@@ -60,7 +60,7 @@ describe("'a node attribute used in a location rule'", () => {
       by: 'root',
       reason: '',
     } as const;
-    const resources = [gateway({ 'target-role': 'Stopped' }), ...twoNodes().resources];
+    const resources = [gateway({ targetRole: 'Stopped' }), ...twoNodes().resources];
     const { reasons, suggestion } = why(
       connected([null, null], [], { resources, overrides: [override] }),
       'nyx-service',

@@ -125,11 +125,10 @@ function instancesWords(model: ClusterModel, plan: Schedule, primitive: string):
   if (held !== null) return held;
   const nodesOf = (all: readonly ResourceAssignment[]): string => listed(all.flatMap(({ nextNode }) => nextNode ?? []));
   const clone = lineageOf(model, first.top).at(-1);
-  if (clone?.kind !== 'clone' || clone.meta.promotable !== 'true')
-    return t`the resource is assigned to ${nodesOf(placed)}`;
+  if (clone?.kind !== 'clone' || !clone.settings.promotable) return t`the resource is assigned to ${nodesOf(placed)}`;
   const promoted = placed.filter(({ nextRole }) => nextRole === 'Promoted');
   if (promoted.length > 0) return t`the resource is assigned to ${nodesOf(placed)}, promoted on ${nodesOf(promoted)}`;
-  if (clone.meta['target-role'] === 'Unpromoted')
+  if (clone.settings.targetRole === 'Unpromoted')
     return t`the resource is assigned to ${nodesOf(placed)}, and its target role is Unpromoted`;
   return withCauses(t`it is not promoted on any node`, whyPromotedNowhere(new PlanIndex(model, plan), primitive));
 }

@@ -26,7 +26,7 @@ export interface PredictedPlacement {
 /** The scheduler treats resources on a lost node as active until it is fenced, but clients cannot use them. */
 function placesIn({ model }: Settled): ReadonlyMap<string, readonly Place[]> {
   const lost = model.nodes.filter(({ presence }) => presence === 'lost').map(({ name }) => name);
-  const clones = model.resources.filter((each) => each.kind === 'clone' && each.meta.promotable === 'true');
+  const clones = model.resources.filter((each) => each.kind === 'clone' && each.settings.promotable);
   const promotable = new Set(clones.flatMap(configuredTree).map(({ id }) => id));
   const places = new Map<string, readonly Place[]>();
   for (const { resource, role: recorded, activeOn, failure } of resourceActivity(model)) {

@@ -9,6 +9,8 @@ import { GENERATED } from '../model/generated-constraints.ts';
 import { type ClusterOptions, DEFAULT_OPTIONS } from '../model/options.ts';
 import { changeResource } from '../model/resource-tree.ts';
 import { INFINITY, parseScore } from '../model/score.ts';
+import type { Settings } from '../model/settings.ts';
+import { readSetting, SETTING_NAMES } from '../settings/meta-attributes.ts';
 import { withPresentSettings } from '../settings/present-settings.ts';
 import type { ApplyOptions } from '../simulate/apply-plan.ts';
 import { inject } from '../simulate/inject.ts';
@@ -61,7 +63,8 @@ function withEdit(model: ClusterModel, edit: AssumedEdit): ClusterModel {
   if (edit.kind === 'setting') {
     const { resource, name, value } = edit;
     if (resource === null) return withOption(model, name, value);
-    return changeResource(model, resource, (each) => ({ ...each, meta: { ...each.meta, [nameInModel(name)]: value } }));
+    const assumed = assumedSetting(name, value);
+    return changeResource(model, resource, (each) => ({ ...each, settings: { ...each.settings, ...assumed } }));
   }
   const { locations, colocations, orders } = model.constraints;
   const isKept = ({ id }: { readonly id: string }): boolean => id !== edit.id;
@@ -73,6 +76,18 @@ function withEdit(model: ClusterModel, edit: AssumedEdit): ClusterModel {
       orders: orders.filter(isKept),
     },
   };
+}
+
+/** Throws `NYX_SCHEDULER_ASSUMPTION` for an unknown name or an invalid value. */
+function assumedSetting(written: string, text: string): Settings {
+  const name = SETTING_NAMES.get(nameInModel(written.replace(/^(clone|promotable)\./, '')));
+  if (name === undefined) throw unknownName('option', written, [...SETTING_NAMES.keys()]);
+  const value = readSetting(name, text);
+  if (value !== undefined) return { [name]: value };
+  throw new NyxError('NYX_SCHEDULER_ASSUMPTION', t`invalid value "${text}" for ${written}`, {
+    data: { text },
+    remedy: t`Write the value as in a CIB, such as 100, INFINITY, true or 30s.`,
+  });
 }
 
 const WORDS: Partial<Readonly<Record<keyof ClusterOptions, readonly string[]>>> = {

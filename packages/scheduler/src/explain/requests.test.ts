@@ -16,6 +16,7 @@ import {
   whyNot,
 } from '../index.ts';
 import { GENERATED } from '../model/generated-constraints.ts';
+import { settingsIn } from '../settings/meta-attributes.ts';
 import { inject } from '../simulate/inject.ts';
 import type { WhyAnswer } from './reasons.ts';
 
@@ -49,7 +50,7 @@ function withData(meta: Readonly<Record<string, string>>, overrides: Partial<Clu
   return twoNodes({
     nodes: nodes.map((node) => ({ ...node, transientAttributes: { 'master-data': '10' } })),
     resources: [
-      { kind: 'clone', id: 'data', meta: { promotable: 'true', ...meta }, child: dummy('data') },
+      { kind: 'clone', id: 'data', settings: { promotable: true, ...settingsIn(meta) }, child: dummy('data') },
       ...resources,
     ],
     constraints: {

@@ -76,6 +76,12 @@ describe('what if', () => {
       'invalid value "halt" for no-quorum-policy',
       'Valid values: stop, freeze, ignore, demote.',
     ],
+    ['set nyx-service priorty=1', 'there is no option "priorty"', 'Did you mean "priority"?'],
+    [
+      'set nyx-service stickiness=plenty',
+      'invalid value "plenty" for stickiness',
+      'Write the value as in a CIB, such as 100, INFINITY, true or 30s.',
+    ],
     ['remove constraint x', 'there is no constraint "x"', 'Use an existing name (none is configured).'],
     ['the moon falls', '"the moon falls" is not a valid assumption', `Use one of: ${ASSUMPTION_FORMS.join('; ')}.`],
   ])('rejects "%s" and suggests a fix', (text, message, remedy) => {

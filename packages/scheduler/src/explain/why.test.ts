@@ -41,7 +41,7 @@ describe('why', () => {
   it('names the unmanaged member that keeps an earlier one from stopping', () => {
     const members = [dummy('res_ip', { 'target-role': 'Stopped' }), dummy('res_nginx', { 'is-managed': 'false' })];
     const model = twoNodes({
-      resources: [{ kind: 'group', id: 'site', meta: {}, members }],
+      resources: [{ kind: 'group', id: 'site', settings: {}, members }],
       history: serviceOn('nyx-primary').filter(({ resource }) => members.some(({ id }) => id === resource)),
     });
     expect(reasons(why(model, 'res_ip')).join('; ')).toMatch(

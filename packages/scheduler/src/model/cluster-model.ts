@@ -8,7 +8,8 @@ import type { ConstraintsModel } from './constraint.ts';
 import type { FailCount, InFlightAction, ResourceHistory } from './history.ts';
 import type { NodeModel } from './node.ts';
 import type { ClusterOptions } from './options.ts';
-import type { ConditionalMeta, ConditionalOnFail, MetaAttributes, OperationModel, ResourceModel } from './resource.ts';
+import type { ConditionalOnFail, ConditionalSettings, OperationModel, ResourceModel } from './resource.ts';
+import type { Settings } from './settings.ts';
 
 /** A fence device that is not managed as a cluster resource. */
 export interface FenceDeviceModel {
@@ -77,9 +78,9 @@ export interface ClusterModel {
   readonly fencingLevels?: readonly FencingLevel[];
   /** The configured resources, in configuration order. IDs are unique across the whole resource tree. */
   readonly resources: readonly ResourceModel[];
-  /** The default meta attributes, used if neither a resource nor its parents set them. */
-  readonly resourceDefaults?: MetaAttributes;
-  readonly conditionalDefaults?: readonly ConditionalMeta[];
+  /** The settings that apply if neither a resource nor its parents set them. */
+  readonly resourceDefaults?: Settings;
+  readonly conditionalDefaults?: readonly ConditionalSettings[];
   /** The default settings for operations. */
   readonly operationDefaults?: Omit<Partial<OperationModel>, 'name' | 'intervalMs' | 'id'>;
   /**

@@ -1,13 +1,6 @@
-/**
- * The configured resources: a tree of primitives, groups and clones.
- *
- * Meta attributes keep their Pacemaker names, which operators know: `target-role`, `is-managed`, `migration-threshold`,
- * `failure-timeout`, `resource-stickiness`, `priority`, `multiple-active`, `requires`, `allow-migrate`, `critical`,
- * `maintenance`; for clones `clone-max`, `clone-node-max`, `clone-min`, `promoted-max`, `promoted-node-max`,
- * `promotable`, `globally-unique`, `interleave`, `ordered`, `notify`. Only Nyx has `promotion-scores`.
- * Durations in meta attributes are strings with a unit.
- */
+/** The configured resources: a tree of primitives, groups and clones. */
 import type { OnFail } from './on-fail.ts';
+import type { Settings } from './settings.ts';
 
 export type Role = 'Stopped' | 'Started' | 'Unpromoted' | 'Promoted';
 
@@ -60,12 +53,9 @@ export interface ConditionalParameters {
   readonly condition: import('./rule.ts').Condition;
 }
 
-/**
- * Meta attributes that apply while a time-based condition matches. They override the unconditional ones, and the first
- * matching block wins.
- */
-export interface ConditionalMeta {
-  readonly meta: MetaAttributes;
+/** Settings that apply while a time-based condition matches. They override the unconditional ones, and the first match wins. */
+export interface ConditionalSettings {
+  readonly settings: Settings;
   readonly condition: import('./rule.ts').Condition;
 }
 
@@ -77,36 +67,35 @@ export interface ConditionalOnFail {
   readonly condition: import('./rule.ts').Condition | null;
 }
 
-export interface PrimitiveModel {
+/** What each kind of resource sets itself, without what it inherits. */
+interface OwnSettings {
+  readonly settings: Settings;
+  readonly conditionalSettings?: readonly ConditionalSettings[];
+  /** The meta attributes of a CIB that are no settings, such as `provides`. */
+  readonly otherMeta?: MetaAttributes;
+}
+
+export interface PrimitiveModel extends OwnSettings {
   readonly kind: 'primitive';
   readonly id: string;
   readonly agent: ResourceAgent;
   readonly parameters: Parameters;
   /** Parameters that depend on the node or the time. They override `parameters`. */
   readonly conditionalParameters?: readonly ConditionalParameters[];
-  readonly meta: MetaAttributes;
-  readonly conditionalMeta?: readonly ConditionalMeta[];
   readonly operations: readonly OperationModel[];
   readonly utilization?: Readonly<Record<string, number>>;
 }
 
-export interface GroupModel {
+export interface GroupModel extends OwnSettings {
   readonly kind: 'group';
   readonly id: string;
-  readonly meta: MetaAttributes;
-  readonly conditionalMeta?: readonly ConditionalMeta[];
   readonly members: readonly PrimitiveModel[];
 }
 
-/**
- * A clone, which is promotable if its `promotable` meta attribute is true. The cloned resource may have the same ID as
- * the clone; that ID then refers to both.
- */
-export interface CloneModel {
+/** The cloned resource may have the same ID as the clone. That ID then refers to both. */
+export interface CloneModel extends OwnSettings {
   readonly kind: 'clone';
   readonly id: string;
-  readonly meta: MetaAttributes;
-  readonly conditionalMeta?: readonly ConditionalMeta[];
   readonly child: PrimitiveModel | GroupModel;
 }
 

@@ -6,7 +6,6 @@ import type { ClusterModel } from '../model/cluster-model.ts';
 import { INFINITY } from '../model/score.ts';
 import type { ObservedSlot } from '../observe/observation.ts';
 import type { Ban, Preference } from '../plan/comparison.ts';
-import { metaFlag } from '../settings/meta.ts';
 import type { RatedNode } from './nodes.ts';
 import { type Member, NEUTRAL, type PlacementNode, type Rating, sumOf } from './placeable.ts';
 
@@ -85,7 +84,7 @@ const fixedRating = ({ id, activeOn }: Member, node: RatedNode): Rating =>
 const isKeptFrom = (node: PlacementNode, { activeOn, isJustStopped }: Member, blocked: Member): boolean =>
   !isJustStopped && !activeOn.includes(node) && activeOn.some((each) => blocked.activeOn.includes(each));
 
-const toleratesBadHealth = ({ meta }: Slot): boolean => metaFlag(meta, 'allow-unhealthy-nodes', false);
+const toleratesBadHealth = ({ settings }: Slot): boolean => settings.toleratesBadHealth === true;
 
 function bansOf(
   { model: { options }, exclusive }: Facts,

@@ -3,6 +3,7 @@
 import type { Slot } from '../compile/slot.ts';
 import type { ActionKind, GraphAction, GraphEdge, TransitionGraph } from '../plan/schedule.ts';
 import { digestsFor, parametersOn } from '../settings/digests.ts';
+import { metaAttributes } from '../settings/meta-attributes.ts';
 import { settingsOf } from '../settings/operations.ts';
 import type { Situation } from './situation.ts';
 import { entryOf, recordedName } from './slot-state.ts';
@@ -102,7 +103,7 @@ function settingsFor(
     recordedAs: recordedName(observation, slot, node),
     timeoutMs: timeoutMs ?? model.options.defaultOperationTimeoutMs,
     parameters: { ...parametersOn(model, primitive, attributes), ...own?.parameters },
-    meta: own?.meta ? { ...slot.meta, ...own.meta } : slot.meta,
+    meta: own?.meta ? { ...metaAttributes(slot.settings), ...own.meta } : metaAttributes(slot.settings),
     digests: DIGESTED.includes(kind) ? digestsFor(model, primitive, attributes, operation, intervalMs) : null,
   };
 }

@@ -84,7 +84,7 @@ function orderAfterFencing(
 /** A CIB has its fence devices among the resources. They work only on a node that is unfenced, if any slot needs that. */
 const needsUnfencing = (slot: Slot): boolean =>
   slot.requires === 'unfencing' ||
-  (isFenceDevice(slot.primitive) && [slot.meta.provides, slot.meta.requires].includes('unfencing'));
+  (isFenceDevice(slot.primitive) && [slot.primitive.otherMeta?.provides, slot.settings.requires].includes('unfencing'));
 
 /**
  * A node that has never been unfenced is unfenced if it probes or runs a slot that needs that. It is unfenced again if

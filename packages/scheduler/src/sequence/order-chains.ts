@@ -71,8 +71,7 @@ function orderAfterProbes(ordering: Ordering, dependencies: readonly Dependency[
   }
 }
 
-const isStoppedOnRequest = ({ meta, isRemoved }: Slot): boolean =>
-  isRemoved || meta['target-role']?.toLowerCase() === 'stopped';
+const isStoppedOnRequest = ({ targetRole, isRemoved }: Slot): boolean => isRemoved || targetRole === 'Stopped';
 
 /**
  * Returns a function that collects the steps of a slot and of all slots that `next` leads to. It visits each slot once,

@@ -1,20 +1,22 @@
-/** Resolves time-based meta attributes: which values apply at the model's time, and when they may next change. */
+/** Resolves time-based settings: which values apply at the model's time, and when they may next change. */
 
 import type { ClusterModel } from '../model/cluster-model.ts';
-import type { ConditionalMeta, MetaAttributes, ResourceModel } from '../model/resource.ts';
+import type { ConditionalSettings, ResourceModel } from '../model/resource.ts';
 import { partsOf } from '../model/resource-tree.ts';
+import type { Settings } from '../model/settings.ts';
 import { holds } from '../rules/evaluate.ts';
 import { nextChange } from '../rules/next-change.ts';
 import type { Clock } from '../rules/time-zone.ts';
 
-type Conditions = readonly ConditionalMeta[];
+type Conditions = readonly ConditionalSettings[];
 
+/** Selects settings by their keys in `Settings`. */
 type Selection = (name: string) => boolean;
 const every: Selection = () => true;
 
 /**
- * Returns the model with its time-based meta attributes resolved for the model's time. If `isSettled` is given, only
- * the attributes that it selects are resolved, and the others keep their rules.
+ * Returns the model with its time-based settings resolved for the model's time. If `isSettled` is given, only
+ * the settings that it selects are resolved, and the others keep their rules.
  */
 export function withPresentSettings(model: ClusterModel, isSettled: Selection = every): ClusterModel {
   if (conditionsIn(model).length === 0) return model;
@@ -28,7 +30,7 @@ export function withPresentSettings(model: ClusterModel, isSettled: Selection = 
   };
 }
 
-/** Returns the first time after the model's time at which a time-based meta attribute may change, or `null`. */
+/** Returns the first time after the model's time at which a time-based setting may change, or `null`. */
 export function nextSettingsChange(model: ClusterModel): number | null {
   const moments = conditionsIn(model).flatMap(({ condition }) => nextChange(condition, model) ?? []);
   return moments.length === 0 ? null : Math.min(...moments);
@@ -40,16 +42,16 @@ const conditionsIn = ({ conditionalDefaults = [], resources }: ClusterModel): Co
 ];
 
 const conditionsOf = (resource: ResourceModel): Conditions => [
-  ...(resource.conditionalMeta ?? []),
+  ...(resource.conditionalSettings ?? []),
   ...partsOf(resource).flatMap(conditionsOf),
 ];
 
 function settled<Model extends ResourceModel>(resource: Model, clock: Clock, isSettled: Selection): Model {
-  const { conditionalMeta, ...rest } = resource;
+  const { conditionalSettings, ...rest } = resource;
   const own = {
     ...rest,
-    meta: present(resource.meta, conditionalMeta, clock, isSettled),
-    ...(isSettled === every ? {} : { conditionalMeta: without(conditionalMeta, isSettled) }),
+    settings: present(resource.settings, conditionalSettings, clock, isSettled),
+    ...(isSettled === every ? {} : { conditionalSettings: without(conditionalSettings, isSettled) }),
   } as Model;
   switch (own.kind) {
     case 'primitive':
@@ -61,25 +63,20 @@ function settled<Model extends ResourceModel>(resource: Model, clock: Clock, isS
   }
 }
 
-const selected = (meta: MetaAttributes, isWanted: Selection): MetaAttributes =>
-  Object.fromEntries(Object.entries(meta).filter(([name]) => isWanted(name)));
+const selected = (settings: Settings, isWanted: Selection): Settings =>
+  Object.fromEntries(Object.entries(settings).filter(([name]) => isWanted(name)));
 
 /** Merges the conditional values over the unconditional ones. The first matching block wins. */
-const present = (
-  lasting: MetaAttributes,
-  conditional: Conditions = [],
-  clock: Clock,
-  isSettled: Selection,
-): MetaAttributes =>
+const present = (lasting: Settings, conditional: Conditions = [], clock: Clock, isSettled: Selection): Settings =>
   Object.assign(
     { ...lasting },
     ...conditional
       .toReversed()
       .filter(({ condition }) => holds(condition, clock))
-      .map(({ meta }) => selected(meta, isSettled)),
+      .map(({ settings }) => selected(settings, isSettled)),
   );
 
 const without = (conditional: Conditions = [], isSettled: Selection): Conditions =>
   conditional
-    .map(({ meta, condition }) => ({ condition, meta: selected(meta, (name) => !isSettled(name)) }))
-    .filter(({ meta }) => Object.keys(meta).length > 0);
+    .map(({ settings, condition }) => ({ condition, settings: selected(settings, (name) => !isSettled(name)) }))
+    .filter(({ settings }) => Object.keys(settings).length > 0);

@@ -145,8 +145,8 @@ describe('slots', () => {
           {
             kind: 'clone',
             id: 'c',
-            meta: {},
-            child: { kind: 'group', id: 'g', meta: {}, members: [dummy('x'), dummy('y')] },
+            settings: {},
+            child: { kind: 'group', id: 'g', settings: {}, members: [dummy('x'), dummy('y')] },
           },
         ],
         history: [running('a', 'x'), running('b', 'x'), running('b', 'y')],
@@ -157,20 +157,18 @@ describe('slots', () => {
     expect(slotsOf(situation)).toEqual(expected);
   });
 
-  it('inherit each meta attribute from the nearest level that sets it', () => {
+  it('inherit each setting from the nearest level that sets it', () => {
     const child = {
       kind: 'group',
       id: 'g',
-      meta: { priority: '3', critical: 'false' },
+      settings: { priority: 3, critical: false },
       members: [dummy('x', { priority: '4' })],
     } as const;
     const { slots } = observe(
       compile(
         modelOf({
-          resources: [
-            { kind: 'clone', id: 'c', meta: { priority: '2', critical: 'true', 'resource-stickiness': '7' }, child },
-          ],
-          resourceDefaults: { priority: '1', 'resource-stickiness': '100', 'migration-threshold': '5' },
+          resources: [{ kind: 'clone', id: 'c', settings: { priority: 2, critical: true, stickiness: 7 }, child }],
+          resourceDefaults: { priority: 1, stickiness: 100, migrationThreshold: 5 },
         }),
       ),
     );

@@ -1,4 +1,5 @@
 /** A short notation for the history of one resource, `db`, on the nodes `a` and `b`. */
+
 import { compile } from '../../src/compile/compile.ts';
 import type {
   ClusterModel,
@@ -11,6 +12,7 @@ import type {
 } from '../../src/index.ts';
 import type { ObservedSlot } from '../../src/observe/observation.ts';
 import { observe } from '../../src/observe/observe.ts';
+import { settingsIn } from '../../src/settings/meta-attributes.ts';
 import { dummy, member, twoNodes } from '../models.ts';
 
 export const NOW_MS = twoNodes().nowMs;
@@ -80,7 +82,7 @@ export function modelOf(situation: Situation): ClusterModel {
   return twoNodes({
     options: { ...twoNodes().options, fencingEnabled: !isUnfenced },
     nodes: [{ ...member('a', '1'), ...nodeA }, member('b', '2')],
-    resources: [clone ? { kind: 'clone', id: 'db', meta: clone, child: db } : db],
+    resources: [clone ? { kind: 'clone', id: 'db', settings: settingsIn(clone), child: db } : db],
     // The results of `b` come before those of `a`, unless they are `late`.
     history: [historyOf('a', a, 20), historyOf('b', b, 10)],
     ...rest,

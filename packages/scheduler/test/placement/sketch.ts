@@ -1,4 +1,5 @@
 /** Describes a small cluster in a few lines, and its placement in one. */
+
 import { compile } from '../../src/compile/compile.ts';
 import { compileConstraints } from '../../src/compile/constraints.ts';
 import {
@@ -22,6 +23,7 @@ import { primitivesIn } from '../../src/model/resource-tree.ts';
 import { observe } from '../../src/observe/observe.ts';
 import type { Placed } from '../../src/place/place.ts';
 import { planWithReadyMoves } from '../../src/postpone.ts';
+import { settingsIn } from '../../src/settings/meta-attributes.ts';
 import { member } from '../models.ts';
 
 export const MUST = INFINITY;
@@ -35,7 +37,7 @@ export const primitive = (
   id,
   agent: { class: 'ocf', provider: 'heartbeat', type: 'Dummy' },
   parameters: {},
-  meta,
+  settings: settingsIn(meta),
   operations: [],
   ...more,
 });
@@ -50,14 +52,14 @@ export const group = (
 ): GroupModel => ({
   kind: 'group',
   id,
-  meta,
+  settings: settingsIn(meta),
   members: members.map((each) => named(each)),
 });
 
 /** The clone has the ID of its child, as in a Nyx configuration. */
 export function clone(copied: string | CloneModel['child'], meta: MetaAttributes = {}): CloneModel {
   const child = named(copied);
-  return { kind: 'clone', id: child.id, meta: { interleave: 'true', ...meta }, child };
+  return { kind: 'clone', id: child.id, settings: { interleave: true, ...settingsIn(meta) }, child };
 }
 
 export const promotable = (copied: string | CloneModel['child'], meta: MetaAttributes = {}): CloneModel =>
@@ -152,7 +154,7 @@ export function modelOf(sketch: Sketch): ClusterModel {
     nodes,
     fenceDevices: [{ id: 'power', agent: 'fence_dummy' }],
     resources,
-    resourceDefaults: { 'resource-stickiness': String(stickiness) },
+    resourceDefaults: { stickiness },
     constraints: {
       locations: constraints.filter((each) => 'resource' in each),
       colocations: constraints.filter((each) => 'dependent' in each),

@@ -23,7 +23,7 @@ const service = (id: string, provider: string, type: string, parameters: Record<
   id,
   agent: { class: 'ocf', provider, type },
   parameters,
-  meta: {},
+  settings: {},
   operations: [{ name: 'monitor', intervalMs: MONITOR_MS }],
 });
 
@@ -32,7 +32,7 @@ const DRBD: PrimitiveModel = {
   id: 'res_drbd_nyx',
   agent: { class: 'ocf', provider: 'linbit', type: 'drbd' },
   parameters: { drbd_resource: 'nyx' },
-  meta: {},
+  settings: {},
   operations: [
     { name: 'monitor', intervalMs: MONITOR_MS, role: 'Promoted' },
     { name: 'monitor', intervalMs: 2 * MONITOR_MS, role: 'Unpromoted' },
@@ -51,11 +51,11 @@ export const REFERENCE_CLUSTER: ClusterModel = {
     { id: 'power-secondary', agent: 'fence_ipmilan', targets: [SECONDARY] },
   ],
   resources: [
-    { kind: 'clone', id: 'nyx-data', meta: { promotable: 'true', notify: 'true' }, child: DRBD },
+    { kind: 'clone', id: 'nyx-data', settings: { promotable: true, notify: true }, child: DRBD },
     {
       kind: 'group',
       id: 'nyx-service',
-      meta: {},
+      settings: {},
       members: [
         service('res_filesystem', 'heartbeat', 'Filesystem', {
           device: '/dev/drbd0',
@@ -68,7 +68,7 @@ export const REFERENCE_CLUSTER: ClusterModel = {
       ],
     },
   ],
-  resourceDefaults: { 'resource-stickiness': '100', 'migration-threshold': '3' },
+  resourceDefaults: { stickiness: 100, migrationThreshold: 3 },
   constraints: {
     locations: [],
     colocations: [

@@ -1,4 +1,5 @@
 /** Tests the rules of groups and order constraints on single plans, in states that a simulated cluster reaches only rarely. */
+
 import { describe, expect, it } from 'vitest';
 import {
   type ClusterModel,
@@ -14,6 +15,7 @@ import {
 } from '../../src/index.ts';
 import { primitivesIn } from '../../src/model/resource-tree.ts';
 import { INFINITY } from '../../src/model/score.ts';
+import { settingsIn } from '../../src/settings/meta-attributes.ts';
 import { dummy, member, runningOn, stoppedOn, twoNodes } from '../models.ts';
 
 const NODES = ['n1', 'n2'];
@@ -22,14 +24,14 @@ const STOPPED = { 'target-role': 'Stopped' };
 const clone = (id: string, meta: Readonly<Record<string, string>> = {}): ResourceModel => ({
   kind: 'clone',
   id,
-  meta: { interleave: 'true', ...meta },
+  settings: { interleave: true, ...settingsIn(meta) },
   child: dummy(id),
 });
 
 const promotable = (id: string): ResourceModel => ({
   kind: 'clone',
   id,
-  meta: { interleave: 'true', promotable: 'true' },
+  settings: { interleave: true, promotable: true },
   child: {
     ...dummy(id),
     operations: [...dummy(id).operations, { name: 'monitor', intervalMs: 9000, role: 'Promoted' }],
@@ -170,7 +172,7 @@ describe('a dependent', () => {
     );
     const { all } = planFor({
       resources: [
-        { kind: 'clone', id: 'base', meta: {}, child: { kind: 'group', id: 'base', meta: {}, members } },
+        { kind: 'clone', id: 'base', settings: {}, child: { kind: 'group', id: 'base', settings: {}, members } },
         dummy('web'),
       ],
       active: [
@@ -281,9 +283,9 @@ describe('a resource that is colocated with a clone', () => {
 
 it('starts one instance of an ordered clone at a time although its last member is not started', () => {
   const members = [dummy('db'), dummy('web', STOPPED)];
-  const child = { kind: 'group', id: 'stack', meta: {}, members } as const;
+  const child = { kind: 'group', id: 'stack', settings: {}, members } as const;
   const { all, first } = planFor({
-    resources: [{ kind: 'clone', id: 'stack', meta: { ordered: 'true' }, child }],
+    resources: [{ kind: 'clone', id: 'stack', settings: { ordered: true }, child }],
     active: [],
     orders: [],
   });
@@ -295,7 +297,7 @@ it('starts no member of a group on another node while a blocked member keeps the
   const web: PrimitiveModel = { ...dummy('web'), operations: [{ name: 'stop', intervalMs: 0, onFail: 'block' }] };
   const stop = { id: 'stop', operation: 'stop', intervalMs: 0, callId: 1, status: 'done' } as const;
   const { all } = planFor({
-    resources: [{ kind: 'group', id: 'service', meta: {}, members: [dummy('disk'), dummy('address'), web] }],
+    resources: [{ kind: 'group', id: 'service', settings: {}, members: [dummy('disk'), dummy('address'), web] }],
     active: [
       runningOn('n1', 'disk'),
       { node: 'n1', resource: 'web', operations: [{ ...stop, exitCode: 1, expectedExitCode: 0 }] },
@@ -316,7 +318,7 @@ describe.each([
 ] as const)('a member of a group that is %s', (_, db, history) => {
   const withDisk = (disk: PrimitiveModel, state: ResourceHistory): ClusterModel =>
     modelOf({
-      resources: [{ kind: 'group', id: 'service', meta: {}, members: [disk, dummy('address'), db] }],
+      resources: [{ kind: 'group', id: 'service', settings: {}, members: [disk, dummy('address'), db] }],
       active: [state, runningOn('n1', 'address'), history],
       orders: [],
     });

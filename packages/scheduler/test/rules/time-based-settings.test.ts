@@ -44,21 +44,21 @@ const away = (nowMs: number, more: Partial<ClusterModel>): ClusterModel =>
 
 const placeOf = (model: ClusterModel): string | null => schedule(model).assignment.resources[0]?.nextNode ?? null;
 
-const free = [{ meta: { 'resource-stickiness': '0' }, condition: SATURDAY_NIGHT }];
+const free = [{ settings: { stickiness: 0 }, condition: SATURDAY_NIGHT }];
 const ways: Readonly<Record<string, Partial<ClusterModel>>> = {
-  'of the resource': { resources: [{ ...dummy('web', { 'resource-stickiness': '100' }), conditionalMeta: free }] },
+  'of the resource': { resources: [{ ...dummy('web', { 'resource-stickiness': '100' }), conditionalSettings: free }] },
   'of its group': {
     resources: [
       {
         kind: 'group',
         id: 'site',
-        meta: { 'resource-stickiness': '100' },
-        conditionalMeta: free,
+        settings: { stickiness: 100 },
+        conditionalSettings: free,
         members: [dummy('web')],
       },
     ],
   },
-  'that are defaults': { resourceDefaults: { 'resource-stickiness': '100' }, conditionalDefaults: free },
+  'that are defaults': { resourceDefaults: { stickiness: 100 }, conditionalDefaults: free },
 };
 
 it.each(Object.entries(ways))('time-based settings %s move the resource back when their rule matches', (_, more) => {
@@ -72,15 +72,15 @@ it.each(Object.entries(ways))('time-based settings %s move the resource back whe
 
 it('the first of several matching settings wins', () => {
   const always = { kind: 'date', operation: 'gt', startMs: 0 } as const;
-  const stays = { meta: { 'resource-stickiness': '100' }, condition: always };
+  const stays = { settings: { stickiness: 100 }, condition: always };
   const placed = (conditionalDefaults: ClusterModel['conditionalDefaults'] & {}): string | null =>
     placeOf(away(BEFORE_MS + HOUR, { conditionalDefaults }));
   expect([placed([stays, ...free]), placed([...free, stays])]).toEqual(['nyx-secondary', 'nyx-primary']);
 });
 
 it('an explanation uses the settings whose rules currently match', () => {
-  const resources = [
-    { ...dummy('web'), conditionalMeta: [{ meta: { 'target-role': 'Stopped' }, condition: SATURDAY_NIGHT }] },
+  const resources: ClusterModel['resources'] = [
+    { ...dummy('web'), conditionalSettings: [{ settings: { targetRole: 'Stopped' }, condition: SATURDAY_NIGHT }] },
   ];
   const reasons = (nowMs: number): string => JSON.stringify(why(away(nowMs, { resources, history: [] }), 'web'));
   expect(reasons(BEFORE_MS + HOUR)).toContain('target-role');
@@ -98,10 +98,10 @@ it('reads time-based settings from CIB rules, unless a set with a higher score a
     );
   const { resourceDefaults, conditionalDefaults } = defaultsOf(2);
   expect({ resourceDefaults, conditionalDefaults }).toEqual({
-    resourceDefaults: { 'resource-stickiness': '100' },
+    resourceDefaults: { stickiness: 100 },
     conditionalDefaults: [
       {
-        meta: { 'resource-stickiness': '0' },
+        settings: { stickiness: 0 },
         condition: {
           kind: 'and',
           parts: [{ ...SATURDAY_NIGHT, spec: { weekdays: { from: 6, to: 6 }, hours: { from: 22 } } }],

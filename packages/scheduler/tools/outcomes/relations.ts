@@ -2,6 +2,7 @@
  * What the configuration says about the resources of a comparison, and about their order. It shares no logic with the
  * scheduler, and follows `docs/reference/configuration.md`.
  */
+
 import {
   type ClusterModel,
   type OrderedOperation,
@@ -10,6 +11,7 @@ import {
   resourceActivity,
 } from '../../src/index.ts';
 import { configuredTree, primitivesIn } from '../../src/model/resource-tree.ts';
+import { metaAttributes } from '../../src/settings/meta-attributes.ts';
 
 type Order = ClusterModel['constraints']['orders'][number];
 
@@ -78,7 +80,8 @@ export class Relations {
   /** Returns a meta attribute of the primitive, which it may inherit from its outermost parent or the defaults. */
   #meta(resource: string, name: string): string | undefined {
     const place = this.#places.get(primitiveOf(resource));
-    return place?.own.meta[name] ?? place?.top.meta[name] ?? this.#model.resourceDefaults?.[name];
+    const settings = { ...this.#model.resourceDefaults, ...place?.top.settings, ...place?.own.settings };
+    return metaAttributes(settings)[name] ?? place?.own.otherMeta?.[name];
   }
 
   isFenceDevice(resource: string): boolean {
@@ -119,7 +122,7 @@ export class Relations {
     if (place?.top.kind !== 'clone') return primitiveOf(resource) !== resource;
     const canBeUnique = primitivesIn(place.top).every(({ agent }) => ['ocf', 'stonith'].includes(agent.class));
     const unique = this.#meta(resource, 'globally-unique');
-    return !(canBeUnique && (unique === undefined ? Number(place.top.meta['clone-node-max']) > 1 : isTrue(unique)));
+    return !(canBeUnique && (unique === undefined ? (place.top.settings.perNode ?? 1) > 1 : isTrue(unique)));
   }
 
   /** Drops the number of an anonymous instance, because such instances are interchangeable. */

@@ -18,7 +18,7 @@ const model: Parameters<typeof placementAttributeChanges>[2] = {
           condition: { kind: 'attribute', attribute: 'model', comparison: 'eq', value: 'old' },
         },
       ],
-      meta: {},
+      settings: {},
       operations: [],
     },
   ],

@@ -7,7 +7,7 @@
 
 import { type ClusterModel, type GraphAction, inject, type Schedule } from '@nyx/scheduler';
 import { isLeaving } from '../../replicated/machines/node-machine.ts';
-import { withMeta } from '../../replicated/model/override-model.ts';
+import { withSettings } from '../../replicated/model/override-model.ts';
 import { actionsFor } from '../../replicated/rules/safety.ts';
 import type { ClusterState } from '../../replicated/state/cluster-state.ts';
 import { pendingFencing } from '../../replicated/state/fencing-operation.ts';
@@ -50,7 +50,7 @@ const isAbsent = (state: ClusterState, node: string): boolean =>
 
 const withoutMigrations = (model: ClusterModel): ClusterModel => ({
   ...model,
-  resources: model.resources.map((resource) => withMeta(resource, () => ({ 'allow-migrate': 'false' }))),
+  resources: model.resources.map((resource) => withSettings(resource, () => ({ liveMigration: false }))),
 });
 
 /** Returns the ids of the selected actions, and of all actions that the plan orders before them. */

@@ -3,11 +3,11 @@
  * the cluster plans as if it were still absent, and a separate plan stops all resources on it. Then it is unfenced.
  */
 
-import type { ClusterModel, MetaAttributes } from '@nyx/scheduler';
+import type { ClusterModel, Settings } from '@nyx/scheduler';
 import { isOnline } from '../machines/node-machine.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { isNodeFabricFenced } from '../state/cluster-state.ts';
-import { withMeta } from './override-model.ts';
+import { withSettings } from './override-model.ts';
 
 /** Returns the online, fabric-fenced nodes, which must stop all their resources. */
 export const drainingNodes = (state: ClusterState): readonly string[] =>
@@ -33,7 +33,7 @@ export function withoutDrainingNodes(state: ClusterState, model: ClusterModel): 
 }
 
 /** Stops unmanaged resources too: they cannot write anyway, and they would keep the node from being unfenced. */
-const STOPPED: MetaAttributes = { 'target-role': 'Stopped', 'is-managed': 'true' };
+const STOPPED: Settings = { targetRole: 'Stopped', isManaged: true };
 
 /**
  * Returns a model in which the node is alone and all its resources are probed and stopped. A failed stop does not cause
@@ -45,6 +45,6 @@ export const drainModel = (model: ClusterModel, name: string): ClusterModel => (
   options: { ...model.options, fencingEnabled: false },
   nodes: model.nodes.map((node) => (node.name === name ? node : { ...node, presence: 'left' })),
   dc: name,
-  resources: model.resources.map((resource) => withMeta(resource, () => STOPPED)),
+  resources: model.resources.map((resource) => withSettings(resource, () => STOPPED)),
   ...recordsOf(model, (node) => node === name),
 });

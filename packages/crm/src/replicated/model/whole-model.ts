@@ -18,7 +18,6 @@ import {
   placedPrimitive,
   placedPrimitives,
   primitiveOf,
-  type ResourceMeta,
   type SettingsWhile,
   type WrittenMeta,
   withHonoredRequirements,
@@ -28,10 +27,12 @@ import type {
   CloneModel,
   ClusterModel,
   Condition,
+  ConditionalSettings,
   InFlightAction,
   NodeModel,
   PrimitiveModel,
   ResourceModel,
+  Settings,
 } from '@nyx/scheduler';
 import { DEFAULT_OPTIONS } from '@nyx/scheduler/replay';
 import { renderPhrase } from '../../reporting/phrases.ts';
@@ -57,7 +58,7 @@ import { effectiveOverrides, hasClusterMaintenance } from '../state/overrides.ts
 import { nextAttemptMs, retriesOf } from '../state/retries.ts';
 import { restartedScores } from '../state/volume-standing.ts';
 import { usesWitness } from '../state/witness-terms.ts';
-import { cloneAttributes } from './clone-model.ts';
+import { cloneOptions } from './clone-model.ts';
 import { constraintModels, isNode } from './constraint-models.ts';
 import { instanceModels, resourceAgent } from './instance-model.ts';
 import { withResourceOverrides } from './override-model.ts';
@@ -117,8 +118,7 @@ export function wholeModel(input: ModelInput): ClusterModel {
     resources: configuration.resources.map((resource) =>
       withResourceOverrides(state, resourceModel(cluster, resource)),
     ),
-    resourceDefaults: metaAttributes(defaults),
-    ...(defaults.when ? { conditionalDefaults: conditionalMeta(defaults.when) } : {}),
+    ...defaultsOf(configuration),
     constraints: constraintModels(state, configuration),
     justStopped: state.transition.stopped,
     overrides: state.committed.overrides,
@@ -220,65 +220,48 @@ function accessModel(
   return fabricFencedReason === null ? {} : { unfencedAt: 1, fabricFencedReason };
 }
 
-const duration = (milliseconds: number): string => `${milliseconds}ms`;
-
-const MULTIPLE_ACTIVE: Readonly<Record<ResourceMeta['multipleActive'], string>> = {
-  'stop-start': 'stop_start',
-  'stop-unexpected': 'stop_unexpected',
-  'stop-only': 'stop_only',
-  block: 'block',
-};
-
-/** The scheduler's attribute for each meta option, and the text of its value. `null` leaves the attribute unset. */
-const META_ATTRIBUTES: {
-  readonly [Name in keyof ResourceMeta]: readonly [
-    attribute: string,
-    text: (value: ResourceMeta[Name]) => string | null,
-  ];
-} = {
-  priority: ['priority', String],
-  stickiness: ['resource-stickiness', String],
-  migrationThreshold: ['migration-threshold', (count) => String(count ?? 'INFINITY')],
-  failureTimeoutMs: [
-    'failure-timeout',
-    (ms) => (ms === null ? '0' : duration(ms === 'default' ? DEFAULT_FAILURE_TIMEOUT_MS : ms)),
-  ],
-  targetRole: ['target-role', String],
-  isManaged: ['is-managed', String],
-  maintenance: ['maintenance', String],
-  critical: ['critical', String],
-  requires: ['requires', (requirement) => requirement],
-  multipleActive: ['multiple-active', (policy) => MULTIPLE_ACTIVE[policy]],
-  liveMigration: ['allow-migrate', String],
-  builtIn: ['built-in', String],
-  // The DC decides on retries. The scheduler sees only the failures that they have waived.
-  retry: ['retry', () => null],
-};
-const META_NAMES = Object.keys(META_ATTRIBUTES) as readonly (keyof ResourceMeta)[];
-
-function metaAttribute<Name extends keyof ResourceMeta>(name: Name, value: ResourceMeta[Name] | undefined) {
-  const [attribute, textOf] = META_ATTRIBUTES[name];
-  const text = value === undefined ? null : textOf(value);
-  return text === null ? [] : [[attribute, text] as const];
+/** Leaves out `retry`: the DC decides on retries, and the scheduler sees only the failures that they have waived. */
+function settingsOf({ when: _, retry: __, failureTimeoutMs: timeout, requires, ...same }: WrittenMeta): Settings {
+  return {
+    ...same,
+    ...(timeout !== undefined && { failureTimeoutMs: timeout === 'default' ? DEFAULT_FAILURE_TIMEOUT_MS : timeout }),
+    ...(requires && { requires }),
+  };
 }
 
-const metaAttributes = (meta: Partial<ResourceMeta>): Readonly<Record<string, string>> =>
-  Object.fromEntries(META_NAMES.flatMap((name) => metaAttribute(name, meta[name])));
+function defaultsOf({
+  defaults,
+}: ClusterConfiguration): Pick<ClusterModel, 'resourceDefaults' | 'conditionalDefaults'> {
+  const {
+    operationTimeoutMs,
+    fencingGracePeriodMs,
+    startFailureIsFatal,
+    concurrentStarts,
+    acceptsDataLoss,
+    withoutQuorum,
+    ...meta
+  } = defaults;
+  return { resourceDefaults: settingsOf(meta), ...(meta.when && { conditionalDefaults: conditionalOf(meta.when) }) };
+}
 
 /** The order is reversed because the scheduler uses the first entry whose condition is true. */
-const conditionalMeta = (when: readonly SettingsWhile[]): NonNullable<PrimitiveModel['conditionalMeta']> =>
-  when.toReversed().map(({ condition, settings }) => ({ condition, meta: metaAttributes(settings) }));
+const conditionalOf = (when: readonly SettingsWhile[]): readonly ConditionalSettings[] =>
+  when.toReversed().map(({ condition, settings }) => ({ condition, settings: settingsOf(settings) }));
 
-const conditionalPart = ({ when }: WrittenMeta): Pick<PrimitiveModel, 'conditionalMeta'> =>
-  when ? { conditionalMeta: conditionalMeta(when) } : {};
+const ownSettings = (
+  meta: WrittenMeta,
+  options: Settings = {},
+): Pick<ResourceModel, 'settings' | 'conditionalSettings'> => ({
+  settings: { ...settingsOf(meta), ...options },
+  ...(meta.when && { conditionalSettings: conditionalOf(meta.when) }),
+});
 
 function resourceModel(cluster: ConfiguredState, resource: ClusterConfiguration['resources'][number]): ResourceModel {
   if (resource.kind !== 'clone') return singleModel(cluster, resource);
   return {
     kind: 'clone',
     id: resource.id,
-    meta: { ...metaAttributes(resource.meta), ...cloneAttributes(cluster, resource) },
-    ...conditionalPart(resource.meta),
+    ...ownSettings(resource.meta, cloneOptions(cluster, resource)),
     child: singleModel(cluster, resource.copied),
   };
 }
@@ -289,8 +272,7 @@ function singleModel(cluster: ConfiguredState, resource: CloneConfiguration['cop
   return {
     kind: 'group',
     id: resource.id,
-    meta: metaAttributes(resource.meta),
-    ...conditionalPart(resource.meta),
+    ...ownSettings(resource.meta),
     members: resource.members.map((member) => primitiveModel(cluster, member)),
   };
 }
@@ -323,8 +305,7 @@ function configuredModel(
     conditionalParameters: Object.entries(primitive.parametersOn)
       .toReversed()
       .map(([nodes, parameters]) => ({ parameters: parameterTexts(parameters), condition: conditionFor(nodes) })),
-    meta: metaAttributes(meta),
-    ...conditionalPart(meta),
+    ...ownSettings(meta),
   };
 }
 

@@ -92,7 +92,7 @@ const changedParameters = ({ resource }: ResourceAssignment): Cause =>
   plainCause(t`the parameters of ${stripInstance(resource)} have changed since it was started`);
 
 function multipleActiveCause(lookup: PlanIndex, { resource, currentNodes }: ResourceAssignment): Cause {
-  const policy = lookup.setting(resource, 'multiple-active')?.value ?? 'stop_start';
+  const policy = lookup.setting(resource, 'multipleActive').value;
   const base = stripInstance(resource);
   return plainCause(
     t`${base} is active on ${listed(currentNodes)} but may run on only one node (multiple-active is ${policy})`,
@@ -112,7 +112,7 @@ const followed = (lookup: PlanIndex, cause: Cause): Cause =>
  * that also changes.
  */
 function notMigrated(lookup: PlanIndex, { resource }: ResourceAssignment): readonly Cause[] {
-  if (lookup.setting(resource, 'allow-migrate')?.value !== 'true') return [];
+  if (!lookup.settings(resource).liveMigration) return [];
   const changing = lookup.plan.summary.flatMap((entry) => entry.resource ?? []);
   const [order] = lookup.model.constraints.orders.flatMap((each) =>
     'sets' in each || !lookup.refersTo(each.then, resource) || !changing.some((id) => lookup.refersTo(each.first, id))
@@ -199,10 +199,10 @@ function tooFewBefore(lookup: PlanIndex, member: ResourceAssignment, id: string)
     if (order.id !== id) return [];
     if (!('sets' in order)) {
       if (!lookup.refersTo(order.then, member.resource) || !lookup.cloneOf(order.first)) return [];
-      const wanted = lookup.cloneOf(order.first)?.meta['clone-min'] ?? '1';
+      const wanted = lookup.settings(order.first).minimum;
       return [
         plainCause(
-          wanted === '1'
+          wanted <= 1
             ? t`${name} starts only when an instance of ${order.first} is running (constraint ${id}), but too few can start`
             : t`${name} starts only when ${wanted} instances of ${order.first} are running (constraint ${id}), but too few can start`,
         ),
@@ -307,7 +307,7 @@ function nonInterleavedCauses(
   { resource, top }: ResourceAssignment,
 ): readonly Cause[] {
   const [first, then] = [lookup.cloneOf(other), lookup.cloneOf(resource)];
-  if (!first || !then || first === then || then.meta.interleave === 'true') return [];
+  if (!first || !then || first === then || lookup.settings(then.id).interleave) return [];
   const ids = new Set(lookup.members(other).map((each) => each.resource));
   const touched = lookup.plan.summary.flatMap((entry) =>
     entry.resource !== null && ids.has(entry.resource) ? (entry.fromNode ?? []) : [],

@@ -5,10 +5,9 @@ import { isProbe, judgeResult, OCF } from '../../history/result-meaning.ts';
 import { resultWords } from '../../history/result-words.ts';
 import type { OperationRecord, ResourceHistory } from '../../model/history.ts';
 import { stripInstance } from '../../model/names.ts';
-import { INFINITY, parseScore } from '../../model/score.ts';
+import { INFINITY } from '../../model/score.ts';
 import { entriesOf } from '../../plan/lookups.ts';
 import type { ResourceAssignment } from '../../plan/schedule.ts';
-import { metaDurationMs } from '../../settings/meta.ts';
 import { momentWords, operationWords } from '../words.ts';
 import { type Cause, mergeCauses, plainCause, remedy } from './cause.ts';
 import type { PlanIndex } from './plan-index.ts';
@@ -89,15 +88,13 @@ const withRetrySetting = ({ model }: PlanIndex, resource: string, text: string):
 /** Explains that a primitive is banned from a node because its fail count reached the migration threshold. */
 export function tooManyFailures(lookup: PlanIndex, failure: NodeFailure): Cause {
   const { resource, node, count } = failure;
-  const threshold = parseScore(lookup.setting(resource, 'migration-threshold')?.value ?? '') ?? INFINITY;
-  const timeout = lookup.setting(resource, 'failure-timeout')?.value ?? '0';
-  const timeoutMs = metaDurationMs({ timeout }, 'timeout');
+  const { migrationThreshold: threshold, failureTimeoutMs: timeoutMs } = lookup.settings(resource);
   const counts = entriesOf(lookup.model.failCounts, resource).filter((each) => each.node === node);
   const last = counts.reduce((latest, { lastFailureMs }) => Math.max(latest, lastFailureMs), 0);
   const failed = withRetrySetting(
     lookup,
     resource,
-    threshold < INFINITY && count < INFINITY
+    threshold !== null && count < INFINITY
       ? t`${failureWords(failure)}, migration-threshold is ${threshold}`
       : failureWords(failure),
   );
@@ -105,7 +102,7 @@ export function tooManyFailures(lookup: PlanIndex, failure: NodeFailure): Cause 
     ...banCause(lookup, failure),
     say: () =>
       withNextAttempt(lookup, failure, failed) ??
-      (timeoutMs > 0 && last > 0
+      (timeoutMs !== null && last > 0
         ? t`${failed}, so it is banned from that node until ${momentWords(last + timeoutMs)} (failure-timeout)`
         : counts.some(({ isExpirySuspended }) => isExpirySuspended)
           ? t`${failed}, so it is banned from that node (failure-timeout is suspended until the whole service runs)`

@@ -5,22 +5,22 @@
 
 import { indexBy, t } from '@nyx/foundation';
 import { attributesOf } from '../../compile/node-attributes.ts';
+import { inheritedSettings, withDefaults } from '../../compile/settings.ts';
 import type { ClusterModel } from '../../model/cluster-model.ts';
 import type { ColocationConstraint } from '../../model/constraint.ts';
 import type { NodeModel } from '../../model/node.ts';
 import type { ResourceModel } from '../../model/resource.ts';
 import { configuredTree } from '../../model/resource-tree.ts';
+import type { AllSettings } from '../../model/settings.ts';
 import type { NodeVerdict, ResourceAssignment, Schedule } from '../../plan/schedule.ts';
 import { schedule } from '../../schedule.ts';
-import { metaFlag } from '../../settings/meta.ts';
+import { attributeOf, metaAttributes, type SettingName } from '../../settings/meta-attributes.ts';
 import { withPresentSettings } from '../../settings/present-settings.ts';
 import { lineageOf, membersOf } from '../members.ts';
 import { nameInFile } from '../setting-names.ts';
 import { Questions } from './questions.ts';
 
-/**
- * The effective value of a meta attribute. `owner` is the resource that sets it, or `null` for the resource defaults.
- */
+/** A setting as a meta attribute. `owner` is the resource that sets it, or `null` for the resource defaults. */
 export interface Setting {
   readonly name: string;
   readonly value: string;
@@ -79,16 +79,19 @@ export class PlanIndex {
 
   /** True if the resource has instances that can be promoted. */
   isPromotable(resource: string): boolean {
-    return metaFlag({ promotable: this.setting(resource, 'promotable')?.value ?? '' }, 'promotable', false);
+    return this.settings(resource).promotable;
   }
 
-  /** Returns the effective value of a meta attribute for the resource, and where it is set. */
-  setting(resource: string, name: string): Setting | null {
-    for (const { id, meta } of this.lineage(resource)) {
-      if (Object.hasOwn(meta, name)) return { name, value: meta[name] ?? '', owner: id };
-    }
-    const value = this.model.resourceDefaults?.[name];
-    return value === undefined ? null : { name, value, owner: null };
+  /** Returns the settings that are in effect for the resource. */
+  settings(resource: string): AllSettings {
+    return withDefaults(inheritedSettings(this.model, this.lineage(resource)));
+  }
+
+  /** Returns one of {@link settings} for a message, with the place that sets it. */
+  setting(resource: string, name: SettingName): Setting {
+    const owner = this.lineage(resource).find(({ settings }) => name in settings)?.id ?? null;
+    const attribute = attributeOf(name);
+    return { name: attribute, value: metaAttributes(this.settings(resource))[attribute] ?? '', owner };
   }
 
   /**

@@ -151,7 +151,7 @@ const hasSame = ({ preferences }: Candidate, { kind, resource, source, score }: 
 
 function byPromotionScore(lookup: PlanIndex, { member, winner, loser }: NodePair): Cause {
   const scores = [winner, loser].map(({ node, score }) => `${node} ${formatScore(score)}`).join(', ');
-  const max = lookup.cloneOf(member.resource)?.meta['promoted-max'] ?? '1';
+  const max = lookup.settings(member.top).promoted;
   const places = listed(plannedNodes(lookup, member.top, 'Promoted'));
   const setting = lookup.nameOf('promoted-max');
   return plainCause(t`promotion is preferred on ${places} (scores: ${scores}), and ${setting} is ${max}`, {

@@ -56,8 +56,8 @@ export function stoppedOnPurpose(lookup: PlanIndex, resource: string): Cause {
       isEverywhere: true,
     });
   }
-  const setting = lookup.setting(resource, 'target-role');
-  return setting && setting.value.toLowerCase() !== 'started'
+  const setting = lookup.setting(resource, 'targetRole');
+  return lookup.settings(resource).targetRole !== 'Started'
     ? plainCause(settingWords(setting), { remedy: otherSetting(setting, 'Started'), isEverywhere: true })
     : plainCause(t`${stripInstance(resource)} is set to be stopped`, { isEverywhere: true });
 }
@@ -75,12 +75,12 @@ export function unmanaged(lookup: PlanIndex, resource: string): readonly Cause[]
       }),
     }),
   ];
-  const written = (name: string, isIdle: boolean): readonly Cause[] => {
+  const written = (name: 'maintenance' | 'isManaged', isIdle: boolean): readonly Cause[] => {
+    if (lookup.settings(resource)[name] !== isIdle) return [];
     const setting = lookup.setting(resource, name);
-    if (!setting || isIdle !== /^(?:true|on|yes|y|1)$/i.test(setting.value)) return [];
     return [plainCause(settingWords(setting), { remedy: otherSetting(setting, String(!isIdle)) })];
   };
-  return [...(asked ?? written('maintenance', true)), ...written('is-managed', false)];
+  return [...(asked ?? written('maintenance', true)), ...written('isManaged', false)];
 }
 
 /** Returns the cause "the cluster is in maintenance mode". */

@@ -85,7 +85,7 @@ export function promotionScoreCause(lookup: PlanIndex, { resource }: ResourceAss
     return plainCause(sentence, { remedy: ask });
   }
   const clone = lookup.cloneOf(resource);
-  if (clone?.meta['promotion-scores'] === 'false') {
+  if (clone && !lookup.settings(clone.id).hasPromotionScores) {
     return {
       key: `${base} has no location of its promoted role`,
       nodes: [node],
@@ -114,15 +114,12 @@ export function promotionScoreCause(lookup: PlanIndex, { resource }: ResourceAss
   };
 }
 
-export function enoughInstances(lookup: PlanIndex, { resource, top }: ResourceAssignment): Cause {
-  const clone = lookup.cloneOf(resource);
-  const max = clone?.meta['clone-max'];
-  const limit = max === undefined ? '' : t` (${lookup.nameOf('clone-max')} is ${max})`;
+export function enoughInstances(lookup: PlanIndex, { top }: ResourceAssignment): Cause {
+  const max = lookup.settings(top).instances;
+  const limit = max === null ? '' : t` (${lookup.nameOf('clone-max')} is ${max})`;
   return plainCause(t`${top} already has its maximum number of instances${limit}`, {
     remedy:
-      max === undefined
-        ? null
-        : remedy({ assumption: `set ${top} ${lookup.cloneOptionOf(top, 'clone-max')}=${Number(max) + 1}` }),
+      max === null ? null : remedy({ assumption: `set ${top} ${lookup.cloneOptionOf(top, 'clone-max')}=${max + 1}` }),
     isOutscored: true,
   });
 }

@@ -118,8 +118,7 @@ function multipleActiveBlock(lookup: PlanIndex, member: ResourceAssignment): Cau
   const [, parent] = lookup.lineage(member.resource);
   const company = parent?.kind === 'group' ? lookup.members(parent.id) : [];
   const twice = [member, ...company].find(
-    ({ resource, currentNodes }) =>
-      currentNodes.length > 1 && lookup.setting(resource, 'multiple-active')?.value === 'block',
+    ({ resource, currentNodes }) => currentNodes.length > 1 && lookup.settings(resource).multipleActive === 'block',
   );
   if (!twice) return null;
   const base = stripInstance(twice.resource);
