@@ -96,7 +96,7 @@ export function compare(comparison: Comparison): Ranking {
   const { best } = ranking;
   const stay = stayIn(comparison);
   if (!best || !stay || best === stay) return ranking;
-  const outranked = outrankedIn(comparison);
+  const outranked = outrankedIn(comparison, best, stay);
   if (outranked.size === 0) return ranking;
   const without = <Each extends { placeable: Placeable }>(all: readonly Each[]) =>
     all.filter(({ placeable }) => !outranked.has(placeable));
@@ -119,12 +119,32 @@ export function staying({ best, lostBy }: Ranking, stay: Forecast, criterion: Cr
   return { best: stay, lostBy: others };
 }
 
+const highestPriority = ({ ranks }: Context, all: readonly Affected[]): number =>
+  all.reduce((highest, { placeable }) => Math.max(highest, ranks.get(placeable)?.servicePriority ?? 0), -Infinity);
+
+/** Returns the separated resources that the move would take off their nodes, without a better score for them elsewhere. */
+const displacedIn = ({ affected }: Comparison, best: Forecast, stay: Forecast): readonly Affected[] =>
+  affected.filter(({ influence }, index) => {
+    const [moved, kept] = [best.outcomes[index], stay.outcomes[index]];
+    if (influence !== 'other' || !moved || !kept) return false;
+    return stayingIn(moved) < stayingIn(kept) && sumOf(moved.weighed) <= sumOf(kept.weighed);
+  });
+
 /** Returns the separated placeables whose service has a lower priority than the resources that the move would interrupt. */
-function outrankedIn({ context: { ranks }, affected }: Comparison): ReadonlySet<Placeable> {
-  const priorityOf = ({ placeable }: Affected): number => ranks.get(placeable)?.servicePriority ?? 0;
+function outrankedIn(comparison: Comparison, best: Forecast, stay: Forecast): ReadonlySet<Placeable> {
+  const { context, affected } = comparison;
   const { other = [], dependent = [] } = Object.groupBy(affected, ({ influence }) => influence);
-  const highest = dependent.reduce((priority, each) => Math.max(priority, priorityOf(each)), -Infinity);
-  return new Set(other.filter((each) => priorityOf(each) < highest).map(({ placeable }) => placeable));
+  const highest = highestPriority(context, [...dependent, ...displacedIn(comparison, best, stay)]);
+  return new Set(other.filter((each) => highestPriority(context, [each]) < highest).map(({ placeable }) => placeable));
+}
+
+/** Returns a separated resource that the move would displace, although it has a higher priority than all that the move serves. */
+export function outrankingIn(comparison: Comparison, best: Forecast, stay: Forecast): Placeable | undefined {
+  const { context, affected } = comparison;
+  const displaced = displacedIn(comparison, best, stay);
+  const arriving = new Set(arrivalsIn(best, stay).map(({ placeable }) => placeable));
+  const served = affected.filter((each) => arriving.has(each.placeable) && !displaced.includes(each));
+  return displaced.find((each) => highestPriority(context, [each]) > highestPriority(context, served))?.placeable;
 }
 
 function rank(comparison: Comparison): Ranking {

@@ -7,7 +7,7 @@
 
 import type { LostBy } from '../plan/comparison.ts';
 import { type Affected, affectedBy, alone } from './affected.ts';
-import { type Comparison, compare, type Ranking, stayIn, staying } from './criteria.ts';
+import { type Comparison, compare, outrankingIn, type Ranking, stayIn, staying } from './criteria.ts';
 import { type Context, type Fit, fitOn } from './fit.ts';
 import { type Forecast, outcomeOf } from './forecast.ts';
 import { isJoining } from './links.ts';
@@ -74,7 +74,7 @@ export class Decider {
     return { fits, forecasts, chosen: best?.fit ?? null, lostBy, optionalMove };
   }
 
-  /** Only a real decision is postponed. A forecast is about the outcome. */
+  /** Only a real decision is postponed or dropped. A forecast is about the outcome. */
   #choose(comparison: Comparison, scope: Scope): Ranking & { readonly optionalMove?: OptionalMove } {
     const ranking = compare(comparison);
     const { best, lostBy } = ranking;
@@ -82,6 +82,9 @@ export class Decider {
     const stay = stayIn(comparison);
     const optionalMove = stay && optionalMoveOf(comparison, best, stay, lostBy.get(stay.fit.node));
     if (!optionalMove) return ranking;
+    // A service that can run completely only on the other node fails over, and a separated resource yields to that.
+    const outranking = lostBy.get(stay.fit.node)?.criterion !== 'dependents' && outrankingIn(comparison, best, stay);
+    if (outranking) return staying(ranking, stay, 'outranked', outranking.id);
     return this.#mayMove(optionalMove)
       ? { ...ranking, optionalMove }
       : staying(ranking, stay, 'postponed', optionalMove.resource);
@@ -94,14 +97,15 @@ export class Decider {
     const { allocation, ranks } = this.#context;
     const forecasts: Forecast[] = [];
     for (const fit of allowed) {
-      const outcomes = [outcomeOf(decided, [fit], fit.node)];
+      const home = (fit.unit.currentNode ?? fit.node) === fit.node ? fit.node : null;
+      const outcomes = [outcomeOf(decided, [fit], home)];
       forecasts.push({ fit, outcomes });
       if (others.length === 0) continue;
       allocation.set(decided.placeable, fit.unit, fit);
       for (const each of others) {
         const units = this.#effort < EFFORT_MAX ? (ranks.get(each.placeable)?.units ?? []) : [];
         const fits = units.map((unit) => this.#tryOut(each.placeable, unit, fit.node, scope));
-        outcomes.push(outcomeOf(each, fits, fit.node));
+        outcomes.push(outcomeOf(each, fits, home));
       }
       for (const { placeable } of others)
         for (const unit of placeable.units) allocation.set(placeable, unit, 'waiting');

@@ -25,10 +25,10 @@ export interface Outcome {
 /**
  * Sorts the scores of the fits by their weight.
  *
- * The stickiness of a service counts in full, also for members that have no influence or are being stopped: they can only keep
- * the service where it is, which a restart relies on.
+ * On `home`, the stickiness of a service counts in full, also for members that have no influence or are being stopped, which a
+ * restart relies on. `home` is `null` if the service is on another node, because a member that cannot run must not draw it back.
  */
-export function outcomeOf(affected: Affected, fits: readonly Fit[], node: PlacementNode): Outcome {
+export function outcomeOf(affected: Affected, fits: readonly Fit[], home: PlacementNode | null): Outcome {
   const { placeable, influence, isOfService, isRoot } = affected;
   const weighed: Preference[] = [];
   const minor: Preference[] = [];
@@ -38,7 +38,7 @@ export function outcomeOf(affected: Affected, fits: readonly Fit[], node: Placem
     for (let member = 0; member < fit.ratings.length; member += 1) {
       for (const preference of fit.ratings[member]?.preferences ?? []) {
         const isStickiness = preference.kind === 'stickiness';
-        if (member >= fit.running && !(isStickiness && isOfService && fit.node === node)) continue;
+        if (member >= fit.running && !(isStickiness && isOfService && fit.node === home)) continue;
         const counts =
           preference.kind === 'promotion'
             ? isHeard && isRoot

@@ -88,8 +88,9 @@ export interface Preference {
 export const isMove = ({ reason }: Preference): boolean => reason?.code === 'move';
 
 /**
- * The steps of the comparison, in their order. `place/criteria.ts` defines them. The last two keep a resource on its node although
- * another one has won: `priority` if that would only serve a separated resource of lower priority, `postponed` until it is ready.
+ * The steps of the comparison, in their order. `place/criteria.ts` defines them. The last three keep a resource on its node although
+ * another one has won: `priority` if that would only serve a separated resource of lower priority, `outranked` if it would displace
+ * one of higher priority, and `postponed` until the node is ready.
  */
 export type Criterion =
   | 'retry'
@@ -106,6 +107,7 @@ export type Criterion =
   | 'load'
   | 'name'
   | 'priority'
+  | 'outranked'
   | 'postponed';
 
 /** The first step of the comparison in which a node was worse than the chosen one. */

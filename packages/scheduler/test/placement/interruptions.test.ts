@@ -95,6 +95,31 @@ check('a separated resource of lower priority', [
   ],
 ]);
 
+const GUARDED = {
+  resources: ['batch', ranked('shop', 100)],
+  now: 'shop | batch',
+  constraints: [separate('shop', 'batch')],
+};
+const FAILING_BACK = plus(GUARDED, locate('batch', 'n1', 5000));
+
+check('a separated resource of higher priority', [
+  ['is not displaced by a preference', FAILING_BACK, 'shop | batch'],
+  ['also with prefer must', plus(GUARDED, locate('batch', 'n1', MUST), ban('shop', 'n2')), 'shop | batch'],
+  ['unlike one of the same priority', { ...FAILING_BACK, resources: ['batch', 'shop'] }, 'batch | shop'],
+  ['yields to a move', plus(GUARDED, move('batch', 'n1')), 'batch | shop'],
+  ['trades nodes for its own preference', plus(GUARDED, locate('shop', 'n2', 5000)), 'batch | shop'],
+  [
+    'yields if the other service can run completely only on its node',
+    plus({ ...GUARDED, resources: [...GUARDED.resources, 'ip'] }, colocate('ip', 'batch'), ban('ip', 'n2')),
+    'batch ip | shop',
+  ],
+  [
+    'is not displaced to make room for a third one of lower priority',
+    plus({ ...GUARDED, resources: [...GUARDED.resources, 'tool'] }, separate('tool', 'batch'), ban('tool', 'n1')),
+    'shop | batch',
+  ],
+]);
+
 it('names the move that would make room for a lower priority', () => {
   expect(movesForRoom(schedule(modelOf(NO_ROOM)))).toEqual([{ resource: 'shop', node: 'n2', beneficiary: 'staging' }]);
   expect(why(modelOf(NO_ROOM), 'staging').suggestion?.command).toBe('move shop n2');

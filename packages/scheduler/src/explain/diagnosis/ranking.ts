@@ -31,6 +31,8 @@ export function lostByWords({ criterion, resource, loss }: LostBy): string {
       return t`a promotion of ${resource} has failed there`;
     case 'priority':
       return t`the move would only serve ${resource}, which has a lower priority`;
+    case 'outranked':
+      return t`the move would interrupt ${resource}, which has a higher priority`;
     case 'postponed':
       return t`the move waits until the node is ready`;
     case 'move':
@@ -79,6 +81,8 @@ function rankingCauses(lookup: PlanIndex, pair: NodePair, { criterion, resource 
         .map(failureCause);
     case 'priority':
       return said(t`the move would only serve ${resource}, which has a lower priority`);
+    case 'outranked':
+      return said(t`the move would interrupt ${resource}, which has a higher priority`);
     case 'postponed':
       return whyPostponed(lookup, member.top);
     case 'move':
