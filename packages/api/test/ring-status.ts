@@ -36,6 +36,7 @@ export const ringStatus = (): Awaited<ReturnType<RingOperations['status']>> => (
       roundTripUs: 310.5,
       flaps: 0,
       heardMsAgo: 40,
+      contactMsAgo: 40,
     },
   ],
   timing: {

@@ -12,6 +12,7 @@ const DOWN: LinkView = {
   roundTripUs: null,
   flaps: 0,
   heardMsAgo: 0,
+  contactMsAgo: 0,
 };
 
 test.each([

@@ -22,6 +22,7 @@ export type {
   InputBody,
   Reply,
   ResourceAgentWork,
+  Silence,
   WitnessAnswer,
   WitnessWork,
   Write,
@@ -36,6 +37,7 @@ export { ManagerCore } from './manager-core.ts';
 export { AlertQueue } from './member/alerts/alert-queue.ts';
 export { reviewClaim } from './member/claim-review.ts';
 export { dryRunCommand, predictRefusal } from './member/dry-run.ts';
+export { heardMsAgo, silencesOf } from './member/peer-silence.ts';
 export { statePredictor } from './member/state-predictor.ts';
 export type { Environment } from './replicated/apply/context.ts';
 export { isMember, isOnline } from './replicated/machines/node-machine.ts';

@@ -92,6 +92,14 @@ export interface ManagerCoreOptions {
   readonly divergedDirectory: string;
 }
 
+/** The ages, in milliseconds, of the last responses of a lost node. */
+export interface Silence {
+  /** Since the last contact. Both nodes find the same moment, so the grace period and the turns count from it. */
+  readonly contactMsAgo: number;
+  /** Since the last reply. The peer may rely on a single one (`member/checkpoint/write-hold.ts`). */
+  readonly repliedMsAgo: number;
+}
+
 /** One event for the core. `nowMs` is monotonic time; `epochMs` is wall-clock time. */
 export type Input = { readonly nowMs: number; readonly epochMs: number } & InputBody;
 
@@ -100,15 +108,15 @@ export type InputBody =
   | {
       readonly type: 'membership';
       readonly view: MembershipView;
-      /** Milliseconds since the last response of each newly lost node, if the shell knows it. */
-      readonly silentMs: Readonly<Record<string, number>>;
+      /** The silence of each newly lost node, if the shell knows it. */
+      readonly silences: Readonly<Record<string, Silence>>;
     }
   /** The group's membership changed at this position in the agreed order. */
   | {
       readonly type: 'group';
       readonly configuration: GroupConfiguration;
-      /** Milliseconds since the last response of each newly lost node, if the shell knows it. */
-      readonly silentMs: Readonly<Record<string, number>>;
+      /** The silence of each newly lost node, if the shell knows it. */
+      readonly silences: Readonly<Record<string, Silence>>;
     }
   /** The next message in the agreed order. */
   | { readonly type: 'message'; readonly sender: GroupMember; readonly sent: Moment; readonly body: MessageBody }

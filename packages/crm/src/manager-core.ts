@@ -294,7 +294,7 @@ export class ManagerCore {
   #takeMembership(input: InputOf<'membership'>): void {
     const quorum = this.#ring.takeView(input.view, this.#nowMs);
     if (this.#checkpoint.wasLeaving) this.#shutdown.request(this.#effects);
-    this.#ring.noteSilence(input.silentMs, this.#nowMs);
+    this.#ring.noteSilence(input.silences, this.#nowMs);
     this.#localWork.fenceAgents.noteRing(input.view, this.#effects);
     this.#effects.statusChanged = true;
     if (quorum && this.#isDc()) this.#reports.observe({ quorum }, this.#effects);
@@ -321,8 +321,8 @@ export class ManagerCore {
     return { self: this.#options.self, state, configuration, nowMs: this.#nowMs };
   }
 
-  #takeGroup({ configuration, silentMs }: InputOf<'group'>): void {
-    this.#ring.noteSilence(silentMs, this.#nowMs);
+  #takeGroup({ configuration, silences }: InputOf<'group'>): void {
+    this.#ring.noteSilence(silences, this.#nowMs);
     this.#replica.noteConfiguration(configuration);
     if (configuration.left.length > 0) this.#submissions.noteMemberLost(this.#effects);
     this.#effects.statusChanged = true;

@@ -146,6 +146,11 @@ export interface LinkView {
    * node.
    */
   readonly heardMsAgo: number;
+  /**
+   * Milliseconds since any link to the peer last worked in both directions at once. The peer finds the same moment, within
+   * a heartbeat interval.
+   */
+  readonly contactMsAgo: number;
   /** Milliseconds since the peer last replied to a heartbeat on this link. Present only while the link is down. */
   readonly repliedMsAgo?: number;
   /** Milliseconds without a reply, excluding this node's stalls. Present only while the link is up but has missed one. */
@@ -167,7 +172,7 @@ export type MulticastState = 'active' | 'unverified' | 'failed' | 'disabled-on-p
 
 /**
  * Early warning that a member missed a heartbeat on every link, long before it is suspected. Also sent, with `isSilent`
- * false, when that node responds again, even if it is no longer a member.
+ * false, when that node responds again. A node that is already suspected must have made contact; see `LinkView`.
  */
 export interface PeerSilence {
   readonly node: NodeId;

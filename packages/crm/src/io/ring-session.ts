@@ -7,7 +7,8 @@
 import { detectionSkewMs } from '@nyx/config';
 import { type Incarnation, type Log, type NodeId, type NyxErrorCode, within } from '@nyx/foundation';
 import type { GroupConfiguration, GroupHandle, GroupMember, RingClient, RingStatus } from '@nyx/membership/client';
-import type { InputBody } from '../effects.ts';
+import type { InputBody, Silence } from '../effects.ts';
+import { heardMsAgo, silencesOf } from '../member/peer-silence.ts';
 import { deliveryOf, type MessageBody } from '../replicated/messages/messages.ts';
 import type { Moment } from '../replicated/messages/moment.ts';
 import { isRingViewCurrent } from '../status/local-services.ts';
@@ -85,9 +86,9 @@ export class RingSession {
     try {
       for await (const view of this.#ring.membership()) {
         const lost = view.absent.filter(({ state }) => state === 'lost').map(({ name }) => name);
-        const silentMs = await this.#silence(lost.filter((name) => !this.#lost.has(name)));
+        const silences = await this.#silences(lost.filter((name) => !this.#lost.has(name)));
         this.#lost = new Set(lost);
-        this.#feed({ type: 'membership', view, silentMs });
+        this.#feed({ type: 'membership', view, silences });
         first();
       }
       return new Error('the local ring process closed the stream of membership updates');
@@ -120,26 +121,20 @@ export class RingSession {
     const lost = this.#members.filter(
       (member) => !configuration.members.some((other) => other.node === member.node && other.client === member.client),
     );
-    const silentMs = await this.#silence(lost.map((member) => this.#nameOf(member.node)));
+    const silences = await this.#silences(lost.map((member) => this.#nameOf(member.node)));
     if (configuration.kind === 'regular') this.#members = configuration.members;
-    this.#feed({ type: 'group', configuration, silentMs });
+    this.#feed({ type: 'group', configuration, silences });
   }
 
-  /** Returns the milliseconds since each lost node was last heard on any link. */
-  async #silence(lost: readonly string[]): Promise<Record<string, number>> {
+  async #silences(lost: readonly string[]): Promise<Record<string, Silence>> {
     if (lost.length === 0) return {};
     const isStarting = this.#members.length === 0;
     const timeoutMs = isStarting ? FIRST_SILENCE_QUERY_MS : SILENCE_QUERY_MS;
     const asked = this.#ring.status().then((status) => ({ status, answeredMs: performance.now() }));
     const [answer] = await Promise.all([within(asked, timeoutMs), within(this.#beforeLoss(), BEFORE_LOSS_MS)]);
     if (!answer) return {};
-    const silent: Record<string, number> = {};
-    for (const name of lost) {
-      const measured = (isStarting ? repliedMsAgo(answer.status, name) : null) ?? heardMsAgo(answer.status, name);
-      // The turns of both nodes count from the last response, so the wait for `beforeLoss` must not shift them.
-      if (measured !== null) silent[name] = measured + Math.round(performance.now() - answer.answeredMs);
-    }
-    return silent;
+    // The turns of both nodes count from the last contact, so the wait for `beforeLoss` must not shift them.
+    return silencesOf(answer.status.links, lost, Math.round(performance.now() - answer.answeredMs));
   }
 
   #takeMessage(sender: GroupMember, payload: Uint8Array): void {
@@ -225,7 +220,7 @@ export class RingSession {
 
   async heardMsAgo(name: string): Promise<number | null> {
     const status = await within(this.#ring.status(), HEARD_QUERY_MS);
-    return status ? heardMsAgo(status, name) : null;
+    return status ? heardMsAgo(status.links, name) : null;
   }
 
   /** Cancels `wait-for-all`, so that this node can have quorum without having seen all nodes since it booted. */
@@ -262,17 +257,4 @@ export class RingSession {
     this.#isClosed = true;
     if (this.#poll) clearTimeout(this.#poll);
   }
-}
-
-/** Milliseconds since `peer` was last heard on any link. */
-const heardMsAgo = ({ links }: RingStatus, peer: string): number | null =>
-  links.find((link) => link.peer === peer)?.heardMsAgo ?? null;
-
-/**
- * Milliseconds since `peer` last replied on any link, or `null` if a link is up. In a one-way partition, a lost peer is
- * still heard, so only this tells a starting manager when the turns began.
- */
-function repliedMsAgo({ links }: RingStatus, peer: string): number | null {
-  const ages = links.filter((link) => link.peer === peer).map((link) => link.repliedMsAgo);
-  return ages.length > 0 && ages.every((age) => age !== undefined) ? Math.min(...ages) : null;
 }

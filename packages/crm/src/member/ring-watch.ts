@@ -13,7 +13,7 @@ import type {
   MembershipView,
   RingStatus,
 } from '@nyx/membership/client';
-import type { Effects, InputOf } from '../effects.ts';
+import type { Effects, InputOf, Silence } from '../effects.ts';
 import { conditionAfter } from '../replicated/apply/nodes/presence.ts';
 import type { AbsentNode, Observed } from '../replicated/messages/messages.ts';
 import type { ClusterState } from '../replicated/state/cluster-state.ts';
@@ -45,8 +45,8 @@ export class RingWatch {
   /** The members whose messages could not be decoded in this epoch, with the reason. */
   readonly unreadablePeers = new Map<string, string>();
   #silentMs: Readonly<Record<string, number>> = {};
-  /** When each unreachable node last responded, by name. */
-  readonly #heardMs = new Map<string, number>();
+  /** When each unreachable node last had contact with this node, and when it last replied, by name. */
+  readonly #responses = new Map<string, { readonly contactMs: number; readonly repliedMs: number }>();
   /** When this member last gained a majority of the votes. One of two nodes is quorate without a majority. */
   #majoritySinceMs = Number.NEGATIVE_INFINITY;
   #groupRingSeq = 0;
@@ -107,11 +107,13 @@ export class RingWatch {
   }
 
   /** Records how long peers had been unreachable when they were lost. An entry is kept until the peer returns. */
-  noteSilence(silentMs: Readonly<Record<string, number>>, nowMs: number): void {
-    for (const [name, ms] of Object.entries(silentMs)) this.#heardMs.set(name, nowMs - ms);
+  noteSilence(silences: Readonly<Record<string, Silence>>, nowMs: number): void {
+    const lost = Object.entries(silences);
+    for (const [name, { contactMsAgo, repliedMsAgo }] of lost)
+      this.#responses.set(name, { contactMs: nowMs - contactMsAgo, repliedMs: nowMs - repliedMsAgo });
     const absent: readonly string[] = (this.membership?.absent ?? []).map((peer) => peer.name);
     const kept = Object.entries(this.#silentMs).filter(([name]) => absent.includes(name));
-    this.#silentMs = { ...Object.fromEntries(kept), ...silentMs };
+    this.#silentMs = Object.fromEntries([...kept, ...lost.map(([name, { repliedMsAgo }]) => [name, repliedMsAgo])]);
   }
 
   silence(): Record<string, number> {
@@ -119,12 +121,12 @@ export class RingWatch {
   }
 
   noteHeard(name: string, nowMs: number): void {
-    this.#heardMs.set(name, nowMs);
+    this.#responses.set(name, { contactMs: nowMs, repliedMs: nowMs });
   }
 
-  /** How long ago a lost node last responded, or 0 if that is unknown. */
-  unheardForMs(name: string, nowMs: number): number {
-    return Math.max(0, nowMs - (this.#heardMs.get(name) ?? nowMs));
+  /** When a lost node last replied, or `nowMs` if that is unknown. */
+  repliedAtMs(name: string, nowMs: number): number {
+    return this.#responses.get(name)?.repliedMs ?? nowMs;
   }
 
   /**
@@ -132,7 +134,8 @@ export class RingWatch {
    * a switch that has rebooted rarely come up together.
    */
   silentForMs(name: string, nowMs: number): number {
-    return Math.min(this.unheardForMs(name, nowMs), nowMs - this.#majoritySinceMs);
+    const contactMs = this.#responses.get(name)?.contactMs ?? nowMs;
+    return Math.min(Math.max(0, nowMs - contactMs), nowMs - this.#majoritySinceMs);
   }
 
   /** Stores a ring view. Returns the quorum if it was gained or lost, and otherwise null. */

@@ -24,6 +24,7 @@ const ring = (...states: readonly LinkView['state'][]): LinkView[] =>
     roundTripUs: null,
     flaps: 0,
     heardMsAgo: 0,
+    contactMsAgo: 0,
   }));
 
 test('a link outage keeps its start while the event log turns over', () => {

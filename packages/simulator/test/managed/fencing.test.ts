@@ -111,7 +111,8 @@ describe('fencing', () => {
     const pending = (): string => cluster.core('node-1').status().nodes[2]?.pending ?? '';
     cluster.runUntil(() => pending().includes('once its watchdog has reset it'), 5000, 'the pending watchdog reset');
     expect(cluster.placeOf('web')).toBeNull();
-    cluster.runUntil(() => cluster.placeOf('web') !== null, 30_000, 'the service on another node');
+    // The ring waits for three countdowns of 10 s, its detection time and a margin.
+    cluster.runUntil(() => cluster.placeOf('web') !== null, 33_000, 'the service on another node');
     expect(fencingOperations(cluster.core('node-1').state)).toEqual([]);
   });
 

@@ -28,7 +28,8 @@ function pollLinks(scene: Scene, broken: string | null): void {
     const peers = scene.cluster.hosts.map((host) => nodeName(host.name)).filter((peer) => peer !== name);
     const links = peers.flatMap((peer) =>
       [0, 1].map((link) => ({
-        ...{ peer, link, localAddress: name, peerAddress: peer, sinceMs: 0, roundTripUs: 1, flaps: 0, heardMsAgo: 0 },
+        ...{ peer, link, localAddress: name, peerAddress: peer, sinceMs: 0, roundTripUs: 1, flaps: 0 },
+        ...{ heardMsAgo: 0, contactMsAgo: 0 },
         state: link === 0 && (broken === name || broken === peer) ? ('down' as const) : ('up' as const),
       })),
     );

@@ -25,7 +25,7 @@ import { DETECTION_SKEW_MS, ringScenario } from '../../src/managed/scenario/ring
 import { conditionOf } from '../../src/managed/script/conditions.ts';
 import type { FenceRun } from '../../src/managed/world/fence-devices.ts';
 import type { AgentRun } from '../../src/managed/world/host-agents.ts';
-import { type ClusterBehavior, ManagedCluster } from '../../src/managed/world/managed-cluster.ts';
+import { type ClusterBehavior, type ClusterTerms, ManagedCluster } from '../../src/managed/world/managed-cluster.ts';
 import type { ManagedHost } from '../../src/managed/world/managed-host.ts';
 import { SeededRandom } from '../../src/world/seeded-random.ts';
 import { document, GROUP } from './documents.ts';
@@ -65,6 +65,8 @@ export interface SceneOptions {
   readonly watchdogTimeoutMs?: number;
   /** Whether the ring runs on the link layer, with heartbeats and datagrams. A watchdog implies that. */
   readonly hasLinks?: boolean;
+  /** Overrides the ring's timing and links, or other terms of the cluster. */
+  readonly terms?: Partial<ClusterTerms>;
   /** Disables the checkers, for tests in which an operator or a device breaks the assumptions behind the guarantees. */
   readonly isUnjudged?: boolean;
 }
@@ -141,6 +143,7 @@ export class Scene {
         clockSkewMaxMs: 0,
         hasOtherNetwork: false,
         detectionSkewMs: DETECTION_SKEW_MS,
+        ...options.terms,
       },
       behaviorOf(options),
       new SeededRandom('scene'),

@@ -41,7 +41,7 @@ export function setLinks(scene: Scene, differences: readonly Partial<LinkView>[]
   const links = differences.map((difference, link) => ({
     ...{ peer: scene.core('node-1').configuration?.nodes[1]?.name ?? expect.fail(), link, state: 'up' as const },
     ...{ localAddress: `10.${link + 1}.0.1`, peerAddress: `10.${link + 1}.0.2` },
-    ...{ sinceMs: 0, roundTripUs: null, flaps: 0, heardMsAgo: 0 },
+    ...{ sinceMs: 0, roundTripUs: null, flaps: 0, heardMsAgo: 0, contactMsAgo: 0 },
     ...difference,
   }));
   scene

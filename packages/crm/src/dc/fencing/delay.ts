@@ -13,7 +13,7 @@
  * can therefore use any level in its turn, and its peer need not know which devices it can reach.
  *
  * No turn begins before the grace period has passed, so that a brief outage causes no fencing. Both nodes count from
- * the last response that they received from each other, so the grace period shifts their turns equally.
+ * their last contact, even if one of them still hears the other, so the grace period shifts their turns equally.
  *
  * Safety does not depend on these delays, because no resource is taken over until fencing has been verified. A delay
  * that is too short can power off the wrong node, or both nodes.
@@ -252,7 +252,7 @@ export function fencingGracePeriodOf({ defaults, timing, fencing }: ClusterConfi
   return Math.max(defaults.fencingGracePeriodMs ?? defaultMs, suspicionTimeoutOf(timing));
 }
 
-/** Adds the remainder of the grace period to a turn's delay. `silentMs` is the time since the target last responded. */
+/** Adds the remainder of the grace period to a turn's delay. `silentMs` is the time since the last contact. */
 export function withGracePeriod(
   { ms, origin }: FencingDelay,
   configuration: ClusterConfiguration,
@@ -288,7 +288,7 @@ export interface DelayView extends ConfiguredState {
   readonly nowMs: number;
   /** The maximum difference between the times at which two nodes detect that they lost each other. */
   readonly detectionSkewMs: number;
-  /** How long ago a lost node last responded, or 0 if that is unknown. */
+  /** How long ago a lost node last had contact with this node, or 0 if that is unknown. */
   readonly silentMs: (name: string) => number;
   readonly agreedHolder: string | null;
   /** The records from when both of two nodes were last online, which the peer uses too. `null` if they never were. */

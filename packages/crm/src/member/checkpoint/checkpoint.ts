@@ -85,7 +85,7 @@ export class Checkpoint {
     const peer = view.absent.find(({ state }) => state === 'lost' || state === 'fenced');
     if (!peer) return false;
     // Only this node's manager reports its peer as fenced, so a manager was running after that peer was last heard.
-    const heardMs = peer.state === 'fenced' ? since.atMs : nowMs - this.#ring.unheardForMs(peer.name, nowMs);
+    const heardMs = peer.state === 'fenced' ? since.atMs : this.#ring.repliedAtMs(peer.name, nowMs);
     if (heardMs >= since.atMs + RESUMPTION_WINDOW_MS) return false;
     this.#triedEpoch = epoch;
     const copy = this.#readCopy(this.#inheritedState);

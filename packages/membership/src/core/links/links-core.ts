@@ -11,6 +11,7 @@ import type { LinkView } from '../../contract.ts';
 import type { Keyring } from '../protection/keyring.ts';
 import { type ArrivedDatagram, DatagramAdmission } from './admission.ts';
 import { ConflictingPeers } from './conflicting-peers.ts';
+import { REPLIES_FOR_CONTACT } from './contact-tracker.ts';
 import { DropLedger } from './drop-ledger.ts';
 import { DuplicateNodes } from './duplicate-nodes.ts';
 import { FrameReceiver } from './frame-receiver.ts';
@@ -338,13 +339,18 @@ export class LinksCore {
     const gapMs = peer.isInDoubt(link, nowMs) ? detector.silentMs(nowMs) : null;
     const finding = detector.onHeartbeat(heartbeat, echoesUs, nowMs);
     if (finding === 'proof' && gapMs !== null) this.#stallMeter.widen(gapMs, nowMs);
-    if (finding !== 'nothing' && peer.isReportedSilent) this.#reportSilence(peer, false);
+    const replies = finding === 'nothing' ? 0 : peer.contact.noteReply(link, detector.answeredSentAtMs, nowMs);
+    // The return of a suspected peer restarts this node's fencing turns, so the peer must see it too.
+    if (peer.isReportedSilent && replies >= (peer.isReachable ? 1 : REPLIES_FOR_CONTACT))
+      this.#reportSilence(peer, false);
     if (finding === 'rise') this.#onLinkUp(peer, link);
     if (finding !== 'nothing') this.#traceIfAny(this.#sender.multicast.onReport(peer, link, heartbeat.multicast));
     // While a link is down, reply to heartbeats immediately, so that it comes up within a few round trips. Always reply
     // to a peer with a shorter heartbeat interval: this node's own heartbeats are too rare for that peer's timeouts.
+    // After a gap, both nodes find the new contact within a round trip, so that it can hardly end between the two.
     const wantsAnswer =
       heartbeat.asks ||
+      (replies > 0 && replies <= REPLIES_FOR_CONTACT && !isHeldDown) ||
       peer.hasShorterInterval ||
       (detector.state === 'down' && !isHeldDown && (finding === 'proof' || heartbeat.echoSeq === 0));
     // Following the irregular heartbeats of a flooded link would leave gaps between the replies on the other links.

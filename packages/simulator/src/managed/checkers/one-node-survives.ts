@@ -86,8 +86,8 @@ export class OneNodeSurvives implements ManagedChecker {
       const paths = [ring.network.passes(host.id, peer.id), ring.network.passes(peer.id, host.id)];
       const areTogether = !paths.includes(false) && host.manager?.sees(peer.id) && peer.hasTakenPart;
       const sinceMs = this.#successors.get(host)?.sinceMs ?? queue.nowMs;
-      // A node that hears its lost peer starts its wait again, and can so miss its turn.
-      if (!this.#canSucceed(host, peer) || (!areTogether && paths.includes(true))) this.#successors.delete(host);
+      // A node that has contact with its lost peer starts its wait again, and can so miss its turn.
+      if (!this.#canSucceed(host, peer) || (!areTogether && !paths.includes(false))) this.#successors.delete(host);
       else if (areTogether) this.#successors.set(host, { sinceMs, metMs: queue.nowMs });
     }
   }

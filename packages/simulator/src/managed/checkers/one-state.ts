@@ -9,8 +9,8 @@ import type { ManagedChecker } from './checker.ts';
 
 /** Managers that have been in the same ring for this long must agree on the DC and the cluster state. */
 const AGREEMENT_MS = 15_000;
-/** A cut that is too brief to end the ring delays a message for its own duration, plus the token's retransmission. */
-const DELIVERY_MS = 2000;
+/** In token timeouts. A cut that is too brief to end the ring delays a message for its duration, plus a retransmission. */
+const DELIVERY_TIMEOUTS = 2;
 
 export class ARingHasOneState implements ManagedChecker {
   readonly property = 'the managers of a ring have one DC and the same state';
@@ -96,7 +96,7 @@ export class ARingHasOneState implements ManagedChecker {
     const { nowMs } = this.#cluster.queue;
     const sinceMs = this.#differsSince.get(key) ?? nowMs;
     this.#differsSince.set(key, sinceMs);
-    if (nowMs - sinceMs < DELIVERY_MS) return;
+    if (nowMs - sinceMs < DELIVERY_TIMEOUTS * this.#cluster.terms.ring.timing.tokenTimeoutMs) return;
     const words = hosts.map((host) => `${host.name} has ${marks.get(host.name)}`);
     throw new Violation(this.property, words.join('; '));
   }

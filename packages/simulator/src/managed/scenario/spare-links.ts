@@ -17,6 +17,7 @@ function linksOf({ hosts, ring }: ManagedCluster, host: ManagedHost) {
       roundTripUs: null,
       flaps: 0,
       heardMsAgo: 0,
+      contactMsAgo: 0,
       localAddress: `10.1.${link}.${host.id}`,
       peerAddress: `10.1.${link}.${peer.id}`,
       state: isReachable && !isCut ? ('up' as const) : ('down' as const),

@@ -364,7 +364,7 @@ export class ManagedCluster implements Checker {
       },
       now: () => ({ nowMs: host.ring.clockMs, epochMs: EPOCH_START_MS + this.queue.nowMs + host.clockSkewMs }),
       witnessClockRate: () => host.watchdog.clockRate,
-      silence: (names) => this.#silence(host, names),
+      silences: (names) => this.#signs.silences(host, names),
       nameOf: nameOfNode,
       runAgent: (work) => this.#runAgent(host, self(), work),
       runWitnessWork: (work, answer) =>
@@ -399,10 +399,6 @@ export class ManagedCluster implements Checker {
     host.awaySinceMs ??= this.queue.nowMs;
     host.agents?.orphan();
     this.#say(`the manager of ${host.name} has exited`);
-  }
-
-  #silence(host: ManagedHost, names: readonly string[]): Readonly<Record<string, number>> {
-    return Object.fromEntries(names.map((name) => [name, this.#signs.silentMs(host, this.host(name))]));
   }
 
   #onStep(host: ManagedHost, input: InputBody, effects: Effects): void {

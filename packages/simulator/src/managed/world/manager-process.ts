@@ -16,6 +16,7 @@ import {
   type ManagerCore,
   type MessageBody,
   reportingOf,
+  type Silence,
   sendingError,
   type WitnessAnswer,
   type WitnessWork,
@@ -39,7 +40,7 @@ export interface ManagerPorts {
   /** The rate of the timers of the witness procedures, which race against the watchdogs. */
   readonly witnessClockRate: () => number;
   /** Returns, by node name, how long ago each newly lost node was last heard from. */
-  readonly silence: (names: readonly string[]) => Readonly<Record<string, number>>;
+  readonly silences: (names: readonly string[]) => Readonly<Record<string, Silence>>;
   readonly nameOf: (id: number) => string;
   readonly runAgent: (work: Effects['agents'][number]) => void;
   readonly runWitnessWork: (work: WitnessWork, answer: (answer: WitnessAnswer) => void) => void;
@@ -222,15 +223,15 @@ export class ManagerProcess {
       (member) => !event.members.some((other) => other.node === member.node && other.client === member.client),
     );
     if (event.kind === 'regular') this.#members = event.members;
-    const silentMs = this.#ports.silence(lost.map((member) => this.#ports.nameOf(member.node)));
-    this.take({ type: 'group', configuration: event, silentMs });
+    const silences = this.#ports.silences(lost.map((member) => this.#ports.nameOf(member.node)));
+    this.take({ type: 'group', configuration: event, silences });
   }
 
   #membership(view: MembershipView): InputBody {
     const lost = view.absent.filter((peer) => peer.state === 'lost').map((peer) => peer.name as string);
-    const silentMs = this.#ports.silence(lost.filter((name) => !this.#lost.has(name)));
+    const silences = this.#ports.silences(lost.filter((name) => !this.#lost.has(name)));
     this.#lost = new Set(lost);
-    return { type: 'membership', view, silentMs };
+    return { type: 'membership', view, silences };
   }
 
   /** Executes the effects in the order that the state machine's contract requires. */

@@ -2,9 +2,10 @@
  * Simulates the liveness checks that a host can run on a peer: when the ring last heard from it, whether its kernel
  * answers, whether its fence device works, and whether it has power.
  */
-import type { Effects } from '@nyx/crm/core';
+import { type Effects, heardMsAgo, type Silence, silencesOf } from '@nyx/crm/core';
 import type { ClusterWorld } from '../../world/cluster-world.ts';
 import type { EventQueue } from '../../world/event-queue.ts';
+import { NodeBody } from '../../world/node-body.ts';
 import { RingBody } from '../../world/ring-body.ts';
 import { asCheck, type DeviceBehavior, type FenceDevices, type Level, type PowerQueryRun } from './fence-devices.ts';
 import type { ManagedHost } from './managed-host.ts';
@@ -31,9 +32,18 @@ export class SignsOfLife {
     this.#cluster = cluster;
   }
 
+  /** Returns what the host's ring daemon reports about the lost nodes. Modeled links know only round trips. */
+  silences(host: ManagedHost, lost: readonly string[]): Readonly<Record<string, Silence>> {
+    const { body, clockMs } = host.ring;
+    if (body instanceof NodeBody) return silencesOf(body.links(clockMs), lost);
+    const ages = lost.map((name) => [name, this.#heardMsAgo(host, this.#cluster.host(name))] as const);
+    return Object.fromEntries(ages.map(([name, ms]) => [name, { contactMsAgo: ms, repliedMsAgo: ms }]));
+  }
+
   /** Returns how long ago the first host's ring daemon last heard from the second host. */
-  silentMs({ ring }: ManagedHost, { id }: ManagedHost): number {
+  #heardMsAgo({ ring }: ManagedHost, { id, name }: ManagedHost): number {
     const { body } = ring;
+    if (body instanceof NodeBody) return heardMsAgo(body.links(ring.clockMs), name) ?? 0;
     return body instanceof RingBody ? ring.clockMs - body.heardAtMs(id) : 0;
   }
 
@@ -46,7 +56,7 @@ export class SignsOfLife {
     const timeoutMs = Math.min(...uses.map((use) => use.timeoutMs));
     this.#look(requester, host, uses, false, timeoutMs, (powerStatus) => {
       const aliveMsAgo =
-        powerStatus === 'off' && this.#kernelAnswers(requester, host) ? 0 : this.silentMs(requester, host);
+        powerStatus === 'off' && this.#kernelAnswers(requester, host) ? 0 : this.#heardMsAgo(requester, host);
       manager.take({ type: 'power-known', question, target, powerStatus, aliveMsAgo });
     });
   }

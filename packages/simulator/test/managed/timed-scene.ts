@@ -1,0 +1,19 @@
+/** Starts a cluster of two nodes on the real link layer, with two links and the timing of a profile. */
+import { detectionSkewMs } from '@nyx/crm/core';
+import type { TimingProfile } from '@nyx/membership';
+import { ringTimingOf, TIMING_PROFILES } from '@nyx/membership/timing';
+import { ringScenario } from '../../src/managed/scenario/ring-scenario.ts';
+import { document } from './documents.ts';
+import { Scene, type SceneOptions } from './scene.ts';
+
+export const PROFILES = Object.keys(TIMING_PROFILES) as TimingProfile[];
+export const LINKS = [0, 1];
+
+export function timedScene(profile: TimingProfile, options: SceneOptions = {}): Scene {
+  const timing = TIMING_PROFILES[profile];
+  const { heartbeatIntervalMs, suspicionTimeoutMs } = timing;
+  const links = { linkCount: LINKS.length, heartbeatIntervalMs, suspicionTimeoutMs };
+  const ring = { ...ringScenario(2), ...links, timing: ringTimingOf(timing) };
+  const terms = { ring, detectionSkewMs: detectionSkewMs([timing]), ...options.terms };
+  return Scene.started({ document: document(`timing: ${profile}\n`), ...options, terms });
+}
