@@ -300,7 +300,12 @@ export type AgentWork =
   /** Cancels the `check-power` query, if it is still running. */
   | { readonly type: 'cancel-power-check' }
   /** Checks whether the target's kernel responds. Answered by `kernel-known`. */
-  | { readonly type: 'ask-kernel'; readonly target: string; readonly addresses: readonly string[] };
+  | {
+      readonly type: 'ask-kernel';
+      readonly target: string;
+      readonly addresses: readonly string[];
+      readonly isRepeated: boolean;
+    };
 
 export type Reply =
   | { readonly commandId: string; readonly acceptance: CommandAcceptance }

@@ -440,6 +440,7 @@ export class ManagerCore {
     this.#checkpoint.takeTimer(id, this.#nowMs, this.#effects);
     if (this.#writeHold.takeTimer(id, this.#effects)) this.#noteChange();
     if (this.#bootstrapper.takeTimer(id)) this.#bootstrap();
+    this.#controller.silence.takeTimer(this.#silenceView(), id, this.#effects);
     this.#controller.takeTimer(this.#controllerView(), id, this.#effects);
   }
 

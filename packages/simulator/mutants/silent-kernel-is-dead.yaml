@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/brief-partition-keeps-membe
 edits:
   - file: packages/crm/src/dc/fencing/missed-heartbeat-handler.ts
     find: |
-      this.#power.ask(view, target, effects)
+      this.#power.ask(view, target, effects, limit)
     replace: |
       effects.evicted.push({ id: view.state.nodes.find(({ name }) => name === target)?.id ?? 0, incarnation })

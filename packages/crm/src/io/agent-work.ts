@@ -163,9 +163,9 @@ export class AgentRunner {
     this.#feed({ type: 'power-checked', powerStatus });
   }
 
-  async #askKernel({ target, addresses }: Extract<AgentWork, { type: 'ask-kernel' }>): Promise<void> {
+  async #askKernel({ target, addresses, isRepeated }: Extract<AgentWork, { type: 'ask-kernel' }>): Promise<void> {
     const kernel = await this.#ports.network.kernelAnswer(addresses);
-    this.#log.log('info', `${target} has missed a heartbeat`, { kernel });
+    if (!isRepeated) this.#log.log('info', `${target} has missed a heartbeat`, { kernel });
     this.#feed({ type: 'kernel-known', target, kernel });
   }
 

@@ -17,7 +17,7 @@ import { levelDefect, powerLevels, useOf } from '@nyx/config';
 import type { Effects, InputOf } from '../../effects.ts';
 import { type ClusterState, type ConfiguredState, findNode } from '../../replicated/state/cluster-state.ts';
 import { fencingOf, mayBePoweringOn } from '../../replicated/state/fencing-operation.ts';
-import { settlingMs } from './delay.ts';
+import { checkMsOf, QUERY_WAIT_MAX_MS, settlingMs } from './delay.ts';
 
 /** The longest time that a device gets to reply. After that, the query can be repeated. */
 const QUERY_TIMEOUT_MS = 10_000;
@@ -89,12 +89,14 @@ export class PowerStatusHandler {
   /**
    * Queries the power status of the target's current incarnation, on each level that has no such query pending. The reply
    * of a distrusted level is never a proof, but can show that the level was repaired.
+   *
+   * With `withinMs`, each query ends within that time. A level is left out if so short a timeout could rule it out unjustly.
    */
   ask(
     { state, configuration, nowMs }: PowerView,
     target: string,
     effects: Effects,
-    { includesDistrusted = false } = {},
+    { includesDistrusted = false, withinMs = Number.POSITIVE_INFINITY } = {},
   ): void {
     const incarnation = findNode(state, target)?.incarnation ?? null;
     if (incarnation === null) return;
@@ -110,9 +112,10 @@ export class PowerStatusHandler {
       const isTrusted = (state.devices[device]?.distrustReason ?? null) === null;
       if (askedMs !== null || !(isTrusted || includesDistrusted)) continue;
       if (level[0] && levelDefect(configuration, level[0])) continue;
+      if (level[0] && withinMs < QUERY_WAIT_MAX_MS + checkMsOf({ state, configuration }, level[0])) continue;
       const uses = level.map((each) => ({
         ...useOf(configuration, each, target),
-        timeoutMs: Math.min(each.timeoutMs, QUERY_TIMEOUT_MS),
+        timeoutMs: Math.min(each.timeoutMs, QUERY_TIMEOUT_MS, withinMs),
       }));
       this.#count += 1;
       queries.set(device, {
