@@ -160,6 +160,7 @@ function assessed(
     hasBans: false,
     refusalCode: undefined,
     rejectionOf: () => null,
+    stepsIfRunning: () => null,
     isInRing: () => false,
     replicaStartOf: () => null,
     isPermitted: () => true,

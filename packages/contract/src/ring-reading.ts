@@ -5,7 +5,7 @@
 import type { LinkView, RingStatus } from '@nyx/membership/client';
 import type { LinkStatus } from './status-view.ts';
 
-export const linkStatusOf = ({ sinceMs, contactMsAgo: _, ...link }: LinkView): LinkStatus => ({
+export const linkStatusOf = ({ sinceMs, contactMsAgo: _contact, isHeard: _heard, ...link }: LinkView): LinkStatus => ({
   ...link,
   // With a slow timing profile, a link has been dead for half a minute when it is declared down.
   changedMsAgo: Math.max(sinceMs, link.repliedMsAgo ?? 0),

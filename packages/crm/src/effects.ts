@@ -184,6 +184,8 @@ export type InputBody =
       /** The maximum difference between the times at which two nodes detect that they have lost contact. */
       readonly detectionSkewMs: number;
     }
+  /** The peers outside the ring whose kernels answer have changed. Only the status reads them. */
+  | { readonly type: 'kernels-answering'; readonly peers: readonly string[] }
   /** This node has detected a local network failure, or (with null) the failure has ended. */
   | { readonly type: 'network-failure'; readonly failure: LocalNetworkFailure | null }
   /** An alert was delivered to its recipient. */

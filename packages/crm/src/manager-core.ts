@@ -199,6 +199,11 @@ export class ManagerCore {
     if (this.#writeHold.awaitedPeer()?.condition === 'lost') this.#submissions.noteMemberLost(this.#effects);
   }
 
+  /** What this node knows about the peers that are not in the ring. */
+  get absence(): Readonly<Pick<RingWatch, 'absentLinks' | 'answeringPeers'>> {
+    return this.#ring;
+  }
+
   /** The cluster time at the last input. */
   get clusterMs(): number {
     return this.#clock.read(this.state, this.#nowMs);
@@ -281,6 +286,8 @@ export class ManagerCore {
         return;
       case 'silence':
         return this.#takeSilence(input);
+      case 'kernels-answering':
+        return this.#ring.noteAnswering(input.peers, this.#effects);
       case 'kernel-known':
         return this.#controller.silence.takeKernel(this.#silenceView(), input, this.#effects);
       case 'power-known':

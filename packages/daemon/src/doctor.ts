@@ -46,6 +46,7 @@ export async function startDoctor({ ring, manager, agents, options, local, log }
       manager.status().fencing.devices.flatMap(({ id, lastOffMs }) => (lastOffMs === null ? [id] : [])),
     onDevicePassed: (test) => manager.noteDeviceTest(test),
     witnessNodes: () => manager.status().witness?.nodes,
+    answeringPeers: () => manager.answeringPeers(),
     problems: () => manager.status().verdict.problems,
     events: () => manager.eventsAfter(0),
     wallClock,

@@ -551,6 +551,21 @@ it('accepts the watchdog timeout that it has recommended, and still says what an
   expect(judge(examined(withStopOf(300_000))).findings[0]?.remedy).toContain('No watchdog timeout is long enough');
 });
 
+it.each([
+  ['is heard', true, [], /nyxd runs there.*UDP port 290 and 291 in the firewall of beta/, 0],
+  ['answers only from its kernel', false, ['beta'], /nyxd does not run there, or a firewall.*UDP port 290 and 291/, 1],
+])('names the firewall for an absent node that %s', (_, isHeard, answeringPeers, text, commands) => {
+  const apart = examined((cluster) => {
+    cluster.silent = [{ node: 'beta', how: 'absent' }];
+    for (const link of cluster.alpha.ring?.links ?? []) Object.assign(link, { isUp: false, isHeard });
+  });
+  const { findings } = judge({ ...apart, hosts: apart.hosts.slice(0, 1), answeringPeers });
+  const absent = findings.find(({ kind }) => kind === 'node-absent');
+  expect(`${absent?.message} ${absent?.remedy}`).toMatch(text);
+  expect(absent?.message).not.toContain('offline');
+  expect(absent?.commands).toHaveLength(commands);
+});
+
 it('does not call the other node offline while this one cannot use any link', () => {
   const cutOff = examined((cluster) => {
     cluster.silent = [{ node: 'beta', how: 'absent' }];

@@ -153,6 +153,11 @@ export interface LinkView {
   readonly contactMsAgo: number;
   /** Milliseconds since the peer last replied to a heartbeat on this link. Present only while the link is down. */
   readonly repliedMsAgo?: number;
+  /**
+   * Present only while the link is down although the peer's datagrams arrive on it, so that it works in one direction. They
+   * have the cluster key, but may be replayed.
+   */
+  readonly isHeard?: true;
   /** Milliseconds without a reply, excluding this node's stalls. Present only while the link is up but has missed one. */
   readonly unansweredMs?: number;
   /** Why this node cannot use its own address or port of the link. Absent if it can. */

@@ -56,6 +56,7 @@ import { monitoringView } from '../status/monitoring-view.ts';
 import { nonMembers } from '../status/recovery-view.ts';
 import { withRecoveryAdvice } from '../status/stranded-volumes.ts';
 import { whatIfQuestion } from '../status/witness-what-if.ts';
+import { watchAbsentKernels } from './absent-kernels.ts';
 import { type AdmissionHost, admitNode, previewAdmission } from './admit-node.ts';
 import { AgentPrograms } from './agent-programs.ts';
 import { AgentRunner, type AgentRunnerPorts } from './agent-work.ts';
@@ -127,6 +128,8 @@ export interface RunningManager extends ClusterService {
   shutDown(): void;
   /** Reports the digests of the keys in this node's key file, and of those that a replaced host has. */
   noteKeys(keys: string[], retiredKeys: string[]): void;
+  /** Returns the names of the peers outside the ring whose kernels answer. */
+  answeringPeers(): readonly string[];
   /** Reports all DRBD handlers on this host that need Pacemaker. */
   notePacemakerHandlers(handlers: PacemakerHandler[]): void;
   /** Stops the manager immediately. Resources on this node keep running. */
@@ -171,7 +174,7 @@ class Manager implements RunningManager {
   );
   readonly #self: Submitter;
   readonly #coolDown: () => void;
-  #spaceWatches: readonly (() => void)[] = [];
+  #watches: readonly (() => void)[] = [];
   readonly #initial: AdmissionHost['initial'];
   #planQueued = false;
   #statusQueued = false;
@@ -188,9 +191,10 @@ class Manager implements RunningManager {
     const identity = { name: settings.self as string, id: roster.find(({ name }) => name === settings.self)?.id ?? 0 };
     this.#self = { by: identity.name, reason: '' };
     const { twoNode, waitForAll } = settings.quorum;
+    const local = { shared: settings.shared, ringPort: settings.ports.ring, twoNode, waitForAll };
     this.#checkpoint = new CheckpointFiles(options.runDirectory, options.clock, options.log);
     this.#core = new ManagerCore({
-      self: { ...identity, roster, boot, file, shared: settings.shared, twoNode, waitForAll, witnessIdentity },
+      self: { ...identity, roster, boot, file, ...local, witnessIdentity },
       cluster: settings.cluster,
       startId,
       environment: { ...cachingEnvironment(schedule, this.#readings), nyxVersion: version },
@@ -260,7 +264,12 @@ class Manager implements RunningManager {
       this.reportProblems('addresses', problems);
     });
     const { ended } = await this.#session.begin();
-    this.#spaceWatches = [
+    this.#watches = [
+      watchAbsentKernels(
+        network,
+        () => this.#core.absence.absentLinks,
+        (peers) => this.#feed({ type: 'kernels-answering', peers }),
+      ),
       watchFreeSpace(stateDirectory, (path) => this.reportProblems('disk', fullDisk(node, path))),
       watchFreeSpace(runDirectory, (path) => {
         this.#checkpoint.isDirectoryFull = path !== null;
@@ -268,6 +277,10 @@ class Manager implements RunningManager {
       }),
     ];
     void ended.then((error) => this.#finish({ kind: 'ring-lost', reason: error.message }));
+  }
+
+  answeringPeers(): readonly string[] {
+    return this.#core.absence.answeringPeers;
   }
 
   async #sweep(): Promise<void> {
@@ -377,7 +390,7 @@ class Manager implements RunningManager {
     this.#promotionClaims.close();
     this.#localFile.close();
     this.#localSync.close();
-    for (const stop of this.#spaceWatches) stop();
+    for (const stop of this.#watches) stop();
     this.#queryWorker.close();
     this.#commands.close(end.reason);
     this.#end.resolve(end);

@@ -24,7 +24,7 @@ const DETECTION_SKEW_MS = 250;
 
 /** The parts of a link's view that the status shows at once when they change. */
 const conditionOf = (link: LinkView): string =>
-  `${link.localAddress} ${link.peerAddress} ${link.state} ${link.localProblem} ${isUnanswered(link)}`;
+  `${link.localAddress} ${link.peerAddress} ${link.state} ${link.localProblem} ${isUnanswered(link)} ${link.isHeard}`;
 
 const LEFT_GROUP: Readonly<Record<GroupLeaveReason, AbsentNode['state']>> = {
   'node-down': 'lost',
@@ -39,6 +39,8 @@ export class RingWatch {
   links: readonly LinkView[] = [];
   /** The peers that the ring rejects, with the reason. */
   refusedPeers: RingStatus['refusedPeers'] = [];
+  /** The peers outside the ring whose kernels answer. */
+  answeringPeers: readonly string[] = [];
   /** The maximum difference between the times at which two nodes detect that they have lost contact. */
   detectionSkewMs = DETECTION_SKEW_MS;
   readonly formerNodes = new FormerNodeWatch();
@@ -67,6 +69,17 @@ export class RingWatch {
   get unresponsive(): readonly string[] {
     const members = this.membership?.configuration.members.map(({ name }) => name) ?? [];
     return members.filter((name) => isUnresponsive(this.links.filter(({ peer }) => peer === name)));
+  }
+
+  /** The links to the peers that are not in the ring. */
+  get absentLinks(): readonly LinkView[] {
+    const members = this.membership?.configuration.members ?? [];
+    return this.links.filter(({ peer }) => !members.some(({ name }) => name === peer));
+  }
+
+  noteAnswering(peers: readonly string[], effects: Effects): void {
+    this.answeringPeers = peers;
+    effects.statusChanged = true;
   }
 
   noteUnreadable(name: string, reason: string, effects: Effects): void {

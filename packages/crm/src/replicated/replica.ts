@@ -63,6 +63,8 @@ export interface Membership {
   readonly shared: Readonly<Record<string, string>>;
   readonly twoNode: boolean;
   readonly waitForAll: boolean;
+  /** The UDP port of link 0. */
+  readonly ringPort: number;
   /** The identity at the witness that `nyxctl restore` has left on this host. Only the bootstrap uses it. */
   readonly witnessIdentity?: string | undefined;
 }

@@ -28,7 +28,7 @@ export const mayStillBeOn = (role: string, node: string): string =>
 
 const ABSENCE_TEXT = {
   left: (doubt: string) =>
-    t`${doubt}, which left the cluster without stopping the resource, because stopping it was not allowed. The resource starts when that node rejoins, or when a fence device reports that it is powered off. If it is off and no device reports that, run: [[nyxctl recover]]`,
+    t`${doubt}, which left the cluster without stopping the resource, because stopping it was not allowed. The resource starts when that node rejoins, or when a fence device reports that it is powered off`,
   pending: (doubt: string) => t`${doubt}, which still has time to rejoin`,
   'manager-gone': (doubt: string) => t`${doubt}, where the cluster manager is not running`,
 };

@@ -108,6 +108,7 @@ function inputWithoutPlan(sources: StatusSources): StatusInput {
     unresponsive: sources.unresponsive,
     inGracePeriod: sources.inGracePeriod,
     refusedPeers: ring.refusedPeers,
+    answeringPeers: ring.answeringPeers,
     plan: null,
     witness: witness.view,
     detectionSkewMs: ring.detectionSkewMs,

@@ -48,7 +48,10 @@ function withDependents({ configuration }: ConfiguredState, primitive: string): 
 }
 
 /** Returns a function that gives the advice for a resource that is, or needs, such a volume, and `null` for any other. */
-export function recoveryAdviceIn({ state, configuration }: Cluster): (resource: string) => string | null {
+export function recoveryAdviceIn(
+  { state, configuration }: Cluster,
+  adviceIfRunning: (peers: readonly string[]) => string | null = () => null,
+): (resource: string) => string | null {
   // Until the cluster has settled, it may still promote a disk that is only `Consistent`.
   if (configuration === null || !state.settled) return () => null;
   const cluster = { state, configuration };
@@ -63,6 +66,8 @@ export function recoveryAdviceIn({ state, configuration }: Cluster): (resource: 
     if (!first) return null;
     const { node, peers } = first;
     if (first.isDisconnected) return connectionAdvice([node, ...peers]);
+    const ifRunning = adviceIfRunning(peers);
+    if (ifRunning !== null) return ifRunning;
     if (own.some(({ isUsable }) => !isUsable))
       return t`Start ${listedInFull(peers)}, because ${node} has no complete copy of the data.`;
     const volumes = own.filter((each) => each.node === node).map(({ disk }) => disk.resource);

@@ -12,7 +12,7 @@ import type { ClusterState } from '../replicated/state/cluster-state.ts';
 import type { Fitness } from '../replicated/state/fitness.ts';
 
 export interface StatusInput {
-  readonly self: { readonly name: string; readonly id: number };
+  readonly self: { readonly name: string; readonly id: number; readonly ringPort: number };
   readonly cluster: string;
   readonly epochMs: number;
   readonly clusterMs: number;
@@ -44,6 +44,8 @@ export interface StatusInput {
   readonly inGracePeriod?: readonly string[];
   /** The peers that the ring has rejected. */
   readonly refusedPeers: RingStatus['refusedPeers'];
+  /** The peers outside the ring whose kernels answer. */
+  readonly answeringPeers: readonly string[];
   readonly plan: Schedule | null;
   readonly detectionSkewMs: number;
   readonly witness?: LocalWitnessView;

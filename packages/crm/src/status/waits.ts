@@ -28,6 +28,7 @@ import { witnessFor } from '../replicated/state/witness-terms.ts';
 import { hasCode, renderPhrase } from '../reporting/phrases.ts';
 import { isOrAre } from '../reporting/template.ts';
 import { warning } from '../reporting/warning.ts';
+import { runningPeerAdvice } from './running-peers.ts';
 import type { StatusInput } from './view-input.ts';
 import { awaitsWatchdogOf, describeWitnessWait, hasPeerWon, lacksWin, witnessStatus } from './witness-status.ts';
 
@@ -121,6 +122,7 @@ export function describeNodeWaitWithRemedy(
   record: NodeRecord | undefined,
 ): string | null {
   const awaited = describeNodeWait(input, name, record);
+  if (runningPeerAdvice(input, [name]) !== null) return awaited;
   if (awaitsWatchdogOf(input, name) || lacksWin(input) || hasPeerWon(input)) return awaited;
   if (awaited !== null && record?.condition === 'left' && mayRunOn(input.state, name).length > 0)
     return t`${awaited}. Outside maintenance mode, the wait ends when a fence device reports that ${name} is powered off. If it is off and no device reports that, run: [[nyxctl recover]]`;

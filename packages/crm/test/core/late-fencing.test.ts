@@ -51,7 +51,16 @@ function setUpAlpha(): { readonly localWork: LocalWorkHandler; readonly replica:
   assert(reading.ok, 'the configuration is valid');
   const file = { path: 'nyx.yaml', digest: null, document: null };
   const roster = TWO_NODES.map((node) => ({ ...node, votes: 1 }));
-  const self = { ...TWO_NODES[0], boot: 'first', roster, file, shared: {}, twoNode: true, waitForAll: false };
+  const self = {
+    ...TWO_NODES[0],
+    boot: 'first',
+    roster,
+    file,
+    shared: {},
+    twoNode: true,
+    ringPort: 290,
+    waitForAll: false,
+  };
   const replica = new Replica(self, environment, settledState());
   replica.configuration = reading.configuration;
   return {

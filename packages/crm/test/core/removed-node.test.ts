@@ -22,7 +22,16 @@ it.each([
   assert(reading.ok, 'the configuration is valid');
   const roster = TWO_NODES.map((each) => ({ ...each, votes: 1 }));
   const file = { path: 'nyx.yaml', digest: null, document: null };
-  const self = { ...TWO_NODES[0], boot: 'first', roster, file, shared: {}, twoNode: true, waitForAll: false };
+  const self = {
+    ...TWO_NODES[0],
+    boot: 'first',
+    roster,
+    file,
+    shared: {},
+    twoNode: true,
+    ringPort: 290,
+    waitForAll: false,
+  };
   const replica = new Replica(self, environment, settledState());
   replica.configuration = reading.configuration;
   replica.state.committed.document = BEFORE;

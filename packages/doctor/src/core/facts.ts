@@ -68,6 +68,8 @@ const Ring = Type.Object({
       peer: Type.String(),
       link: Type.Integer(),
       isUp: Type.Boolean(),
+      /** The link is down, although the peer's datagrams arrive on it. */
+      isHeard: Type.Optional(Type.Boolean()),
       /** Why the ring cannot use this host's address or port of the link. */
       localProblem: Type.Optional(Type.String()),
       multicast: Type.Optional(Type.Object({ group: Type.String(), state: Type.String() })),

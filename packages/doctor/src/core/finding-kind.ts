@@ -31,6 +31,8 @@ export interface Examined {
   readonly configuration: ClusterConfiguration | null;
   readonly hosts: readonly ExaminedHost[];
   readonly silent: readonly SilentNode[];
+  /** The absent nodes whose kernels answer the node that runs the checks. */
+  readonly answeringPeers?: readonly string[] | undefined;
   /** Null if no failover test has been run; undefined if that is unknown. */
   readonly lastFailoverTest: FailoverTestResult | null | undefined;
   /** The fence devices that have never powered a host off. */

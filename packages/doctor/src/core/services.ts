@@ -129,18 +129,42 @@ const versionDiffers: FindingKind = {
 const isCutOff = ({ facts: { ring } }: ExaminedHost): boolean =>
   ring !== null && ring.links.length > 0 && ring.links.every(({ localProblem }) => localProblem);
 
+/** Uses only the facts of the present hosts, because a firewall that blocks every link also keeps those of the node away. */
+function describeAbsence({ hosts, answeringPeers = [] }: Examined, node: string): Occurrence {
+  const seen = hosts.flatMap(({ node: by, facts: { ring, ringPort } }) =>
+    (ring?.links ?? [])
+      .filter(({ peer }) => peer === node && !ring?.refused.some((refused) => refused.peer === node))
+      .flatMap(({ link, isHeard }) => (ringPort === null ? [] : [{ by, port: String(ringPort + link), isHeard }])),
+  );
+  const ports = listedInFull([...new Set(seen.map(({ port }) => port))]);
+  const heard = seen.find(({ isHeard }) => isHeard);
+  if (heard)
+    return {
+      nodes: [node],
+      message: t`${node} was not checked: nyxd runs there, but does not receive the heartbeats of ${heard.by}`,
+      remedy: t`Allow UDP port ${ports} in the firewall of ${node}, and in any other firewall on the way.`,
+    };
+  const start = { nodes: [node], commands: [{ node, command: `systemctl start ${NYX_UNIT}` }] };
+  if (seen.length > 0 && answeringPeers.includes(node))
+    return {
+      ...start,
+      message: t`${node} was not checked: it is powered on, but nyxd does not run there, or a firewall drops its heartbeats`,
+      remedy: t`If nyxd runs there, allow UDP port ${ports} in the firewalls of all nodes. Otherwise, start it.`,
+    };
+  return {
+    ...start,
+    message: t`${node} is offline and was not checked: it cannot take over any resources`,
+    remedy: t`Start Nyx on that node and check its log: [[journalctl -u ${NYX_UNIT}]]`,
+  };
+}
+
 const nodeAbsent: FindingKind = {
   severity: 'fault',
   commands: 'tried',
-  look: ({ silent, hosts }) =>
-    silent
-      .filter(({ how }) => how === 'absent' && !hosts.every(isCutOff))
-      .map(({ node }) => ({
-        nodes: [node],
-        message: t`${node} is offline and was not checked: it cannot take over any resources`,
-        remedy: t`Start Nyx on that node and check its log: [[journalctl -u ${NYX_UNIT}]]`,
-        commands: [{ node, command: `systemctl start ${NYX_UNIT}` }],
-      })),
+  look: (examined) =>
+    examined.silent
+      .filter(({ how }) => how === 'absent' && !examined.hosts.every(isCutOff))
+      .map(({ node }) => describeAbsence(examined, node)),
 };
 
 const nodeMute: FindingKind = {

@@ -299,10 +299,11 @@ async function askDevice(
 
 function ringFacts({ links, refusedPeers, watchdog }: RingStatus): NonNullable<HostFacts['ring']> {
   return {
-    links: links.map(({ peer, link, state, localProblem, multicast }) => ({
+    links: links.map(({ peer, link, state, isHeard, localProblem, multicast }) => ({
       peer,
       link,
       isUp: state === 'up',
+      ...(isHeard && { isHeard }),
       ...(localProblem && { localProblem }),
       ...(multicast && { multicast }),
     })),

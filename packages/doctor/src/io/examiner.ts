@@ -56,6 +56,7 @@ export interface ExaminerOptions {
   /** Called for each fence device that passed an examination, so that the status does not go on calling it failing. */
   readonly onDevicePassed: (test: DeviceTest) => void;
   readonly witnessNodes?: () => WitnessStatus['nodes'] | undefined;
+  readonly answeringPeers?: () => readonly string[];
   readonly problems?: () => readonly HealthProblem[];
   readonly events?: () => readonly OperationEvent[];
   readonly wallClock: WallClock;
@@ -176,6 +177,7 @@ export class Examiner implements Doctor {
         configuration,
         hosts,
         silent,
+        answeringPeers: this.#options.answeringPeers?.(),
         lastFailoverTest: lastFailoverTest(),
         unmeasuredDevices: unmeasuredDevices(),
         witnessNodes: witnessNodes?.(),

@@ -1,9 +1,9 @@
 /** The problems of the membership, the nodes and the links, and those that the warnings describe. */
 
-import { isPromotable, replicatedDisks } from '@nyx/config';
+import { devicesFor, isPromotable, replicatedDisks } from '@nyx/config';
 import type { FencingStatus, NodeStatus } from '@nyx/contract';
 import { draftOf, nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
-import { type NyxErrorCode, t } from '@nyx/foundation';
+import { inSteps, type NyxErrorCode, t } from '@nyx/foundation';
 import { remedyOfUnusableLink } from '../../member/ring-problems.ts';
 import type { Rejection } from '../rejected-peers.ts';
 import type { HealthFacts } from './health-facts.ts';
@@ -66,7 +66,31 @@ export function clusterProblems(facts: HealthFacts): readonly ProblemDraft[] {
       nodeProblems(facts, node).map((problem) => ({ ...problem, ...adviceIfHeard(facts, node, problem) })),
     ),
     ...linkProblems(facts, warned),
-  ];
+  ].map((problem) => withRunningPeer(facts, problem));
+}
+
+/** Replaces the step and the details of a problem about an absent node that is running, which may advise a recovery. */
+function withRunningPeer(facts: HealthFacts, problem: ProblemDraft): ProblemDraft {
+  const { kind, nodes = [], nextStep } = problem;
+  const { status, configuration, hasPeerWon, stepsIfRunning } = facts;
+  if (!nextStep || !['quorum', 'fencing', 'node'].includes(kind)) return problem;
+  const absent = status.nodes.filter(({ name, state }) => nodes.includes(name) && ABSENT.includes(state));
+  const [running] = absent.flatMap(({ name }) => {
+    const steps = stepsIfRunning(name);
+    return steps ? [{ name, steps }] : [];
+  });
+  if (!running || (kind === 'quorum' && rejectionsIn(facts).length > 0)) return problem;
+  const { name, steps } = running;
+  // The steps for a new cluster, and for a node that has lost at the witness, still apply and have no recovery.
+  if (kind === 'quorum' && (status.configuration.version === 0 || hasPeerWon))
+    return { ...problem, nextStep: nextStepOf(inSteps([nextStep.text, ...steps.slice(-1)])) };
+  const [device] = kind === 'fencing' && configuration ? devicesFor(configuration, name) : [];
+  const repair = device
+    ? [
+        t`If ${name} cannot rejoin, repair its fence device, so that Nyx can fence it. To test the device, run: [[nyxctl fence-device test ${device.id}]]`,
+      ]
+    : [];
+  return { ...problem, details: [], nextStep: nextStepOf(inSteps([...steps, ...repair])) };
 }
 
 const ABSENT: readonly NodeStatus['state'][] = ['lost', 'fencing', 'fenced', 'left', 'never-seen'];

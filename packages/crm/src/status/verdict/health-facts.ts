@@ -39,6 +39,7 @@ import { clusterModel } from '../../scheduling/cluster-model.ts';
 import { attemptFor, countdownFor } from '../countdowns.ts';
 import { type Rejection, rejectionOf } from '../rejected-peers.ts';
 import { replicaStartAdvice } from '../replica-status.ts';
+import { runningPeerAdvice, runningPeerSteps } from '../running-peers.ts';
 import { recoveryAdviceIn } from '../stranded-volumes.ts';
 import { currentTakeovers, type TakeoverOutlook } from '../takeover-outlook.ts';
 import type { StatusInput } from '../view-input.ts';
@@ -90,6 +91,8 @@ export interface HealthFacts {
   /** The code with which the members have refused this node. */
   readonly refusalCode: string | undefined;
   readonly rejectionOf: (node: string) => Rejection | null;
+  /** Returns the steps for an absent node that shows a sign of life. */
+  readonly stepsIfRunning: (node: string) => readonly string[] | null;
   /** Whether the node's `nyxd` is a member of this ring, with or without a manager. */
   readonly isInRing: (node: string) => boolean;
   /** Returns the nodes on which a primitive has a failure, which a cleanup would clear. */
@@ -232,6 +235,7 @@ export function collectHealthFacts(input: StatusInput, status: HealthFacts['stat
     hasBans: bansIn(state.agentAttributes).length > 0,
     refusalCode: input.agreement?.refused.find(({ name }) => name === input.self.name)?.code,
     rejectionOf: (node) => rejectionOf(input, node),
+    stepsIfRunning: (node) => runningPeerSteps(input, node),
     isInRing: (node) => input.membership?.configuration.members.some(({ name }) => name === node) ?? false,
     isAnswering: (service) => probeResultOf(state, service) === 'answered',
     probeProblems: view ? probeProblems(view, assessments) : [],
@@ -239,7 +243,7 @@ export function collectHealthFacts(input: StatusInput, status: HealthFacts['stat
     attemptFor: (id) => attemptFor(input, layout?.members.get(id)?.at(-1)?.primitive.id ?? id),
     ...retryFactsOf(input, view),
     movesForRoom: () => (input.plan ? movesForRoom(input.plan) : []),
-    recoveryAdviceFor: recoveryAdviceIn(input),
+    recoveryAdviceFor: recoveryAdviceIn(input, (peers) => runningPeerAdvice(input, peers)),
     replicaStartOf: (resources) => replicaStartAdvice(input, resources),
     absenceOf: (node) => seqAt(state, `node ${node}`),
     addresses: new Map(

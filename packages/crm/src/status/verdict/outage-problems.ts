@@ -2,7 +2,16 @@
 
 import type { HealthState } from '@nyx/contract';
 import { nextStepOf, type ProblemDraft, type StepDraft, worstState } from '@nyx/contract/problems';
-import { joinSentences, listed, listedInFull, marked, type NyxErrorCode, t, withPeriod } from '@nyx/foundation';
+import {
+  inSteps,
+  joinSentences,
+  listed,
+  listedInFull,
+  marked,
+  type NyxErrorCode,
+  t,
+  withPeriod,
+} from '@nyx/foundation';
 import { hasFailedToStart, type ResourceAssessment } from '../../health/services.ts';
 import { hasCode, renderPhrase } from '../../reporting/phrases.ts';
 import {
@@ -221,6 +230,8 @@ function outageStep(facts: HealthFacts, resource: string, cause: OutageCause | n
   if (node)
     return nextStepOf(t`To bring ${node} online, run: [[nyxctl unstandby ${node}]]`, { type: 'unstandby', node });
   const left = cause === null && status.nodes.find(({ state, pending }) => state === 'left' && pending !== null)?.name;
+  const ifRunning = left && facts.stepsIfRunning(left);
+  if (ifRunning) return nextStepOf(inSteps(ifRunning));
   return left
     ? nextStepOf(
         t`Start Nyx on ${left}, or power it off. A false confirmation can destroy data. If it is off and no fence device reports that, run: [[nyxctl recover]]`,

@@ -250,6 +250,7 @@ export class LinksCore {
   #onDatagram(datagram: ArrivedDatagram): void {
     const { link, nowMs } = datagram;
     const admission = this.#admission.admit(datagram);
+    (admission.admitted ? admission.peer : admission.wantsHello)?.noteDatagram(link, nowMs);
     if (!admission.admitted) {
       this.#conflictingPeers.onRejected(datagram);
       this.#traceIfAny(this.#duplicates.onRejected(datagram, this.#peers));

@@ -53,6 +53,7 @@ export function membershipOf(
       shared: settings.shared,
       twoNode: settings.quorum.twoNode,
       waitForAll: settings.quorum.waitForAll,
+      ringPort: settings.ports.ring,
       witnessIdentity,
     },
     cluster: settings.cluster,
