@@ -40,6 +40,7 @@ import { SharedSecrets } from '@nyx/secrets';
 import { cryptographicRandom, monotonicClock, wallClock } from './clocks.ts';
 import { layOutPrograms } from './cluster-programs.ts';
 import type { DaemonOptions } from './command-line.ts';
+import { watchDirectories } from './directory-problems.ts';
 import { DrbdWatch } from './disk/drbd-watch.ts';
 import { shareDrbdLayouts } from './disk/share-drbd-layouts.ts';
 import { startDoctor } from './doctor.ts';
@@ -221,8 +222,9 @@ async function serveApi({
     listener: await listenerLaunch(runDirectory, log),
     consoleDirectory: consoleDirectory(),
     socketPath: join(runDirectory, 'api.sock'),
-    directory: join(stateDirectory, 'api'),
+    directory: apiDirectoryIn(stateDirectory),
   });
+  reportDirectories(local.settings, options, manager);
   setInterval(() => void api.renewCertificate(), CERTIFICATE_CHECK_INTERVAL_MS).unref();
   // A new cluster key means a new CA, and clients may already have its certificate from another node.
   watchFile(local.settings.keyFile, { persistent: false, interval: KEY_CHECK_INTERVAL_MS }, api.renewCertificate);
@@ -339,6 +341,17 @@ async function currentKeyIn(
   }
   await read();
   return () => key;
+}
+
+const apiDirectoryIn = (stateDirectory: string): string => join(stateDirectory, 'api');
+
+function reportDirectories(
+  { keyFile, self }: LocalConfiguration['settings'],
+  { secretsDirectory, stateDirectory }: { readonly secretsDirectory: string; readonly stateDirectory: string },
+  manager: RunningManager,
+): void {
+  const paths = { keyFile, secretsDirectory, apiDirectory: apiDirectoryIn(stateDirectory) };
+  void watchDirectories(self, paths, (problems) => manager.reportProblems('directories', problems));
 }
 
 /** Returns the digests that `nyxctl restore` or `nyxctl join` has left, if this host replaces another. */

@@ -286,6 +286,12 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
     of(alpha.ring?.links ?? null, 1).isUp = false;
     for (const { peers } of [alpha, beta]) Object.assign(of(peers, 1), { answers: false, longestPacket: null });
   },
+  'directory-writable': (cluster) => {
+    const [directory, command] = ['/etc/nyx', 'chown root /etc/nyx && chmod go-w /etc/nyx'];
+    const message = t`users other than root can delete or exchange secrets or keys on ${'alpha'}, in ${directory}`;
+    const remedy = t`Unless other users need to write there, run \`${command}\` on ${'alpha'}. Then check the files there.`;
+    cluster.warnings = [{ code: 'NYX_HOST_DIRECTORY_WRITABLE', message, remedy }];
+  },
   'key-rotation-due': (cluster) => {
     const message = t`the cluster key must be rotated, because a replaced host still has it`;
     cluster.warnings = [

@@ -1,7 +1,18 @@
 /** Checks the guarantees about secrets in `docs/internals/checkers.md`. */
 import { execSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { chmodSync, mkdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  lchownSync,
+  linkSync,
+  mkdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { NODES, type Node, SecretsFixture } from './secrets-fixture.ts';
 
@@ -286,6 +297,44 @@ describe('a file that is not private', () => {
     await fixture.on('a').check();
     await expectEverywhere('first');
   });
+
+  it('keeps working in a directory that others can write', async () => {
+    chmodSync(fixture.pathOf('a', 'secrets'), 0o777);
+    expect(await codesAfter(0o600)).toEqual([]);
+    expect(await fixture.on('a').read('bmc')).toBe('first');
+  });
+
+  /** Replaces the secret with a link to a private file, in a directory that everyone can write. */
+  function plant(link: (target: string, path: string) => void): string {
+    const [target, path] = [fixture.pathOf('a', 'other'), fixture.pathOf('a', 'secrets', 'bmc')];
+    chmodSync(fixture.pathOf('a', 'secrets'), 0o777);
+    writeFileSync(target, 'planted', { mode: 0o600 });
+    rmSync(path);
+    link(target, path);
+    return path;
+  }
+
+  it.each([
+    ['symbolic', symlinkSync],
+    ['hard', linkSync],
+  ])('is refused if others can have made it a %s link, until the advice is followed', async (_, link) => {
+    plant(link);
+    await expect(fixture.on('a').read('bmc')).rejects.toMatchObject({ code: 'NYX_HOST_SECRET_WRITABLE' });
+    await fixture.on('a').check();
+    const problem = fixture.problems('a').find((each) => each.includes('may have linked'));
+    execSync(problem?.split('`')[1] ?? 'false');
+    await change('a', 'second');
+    await expectEverywhere('second');
+  });
+
+  it.skipIf(process.geteuid?.() !== 0)(
+    "stays refused as another user's link after the directory is repaired",
+    async () => {
+      lchownSync(plant(symlinkSync), 65_534, 65_534);
+      chmodSync(fixture.pathOf('a', 'secrets'), 0o700);
+      await expect(fixture.on('a').read('bmc')).rejects.toMatchObject({ code: 'NYX_HOST_SECRET_WRITABLE' });
+    },
+  );
 
   it('is reported, refused and sent to no node if others can write it, until the secret is set again', async () => {
     expect(await codesAfter(0o620)).toEqual(['NYX_HOST_SECRET_WRITABLE']);

@@ -6,11 +6,11 @@
  * because an administrator put it there, the key is in `key.pem`.
  */
 import { createPrivateKey, X509Certificate } from 'node:crypto';
-import { rm, stat } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type SecretChange, type Secrets, SITE_CERTIFICATE_SECRET } from '@nyx/contract';
 import { isNyxError, NyxError, t } from '@nyx/foundation';
-import { exposureOf, refuseWritableSecret } from '@nyx/foundation/files';
+import { exposureOf, readSecretFile } from '@nyx/foundation/files';
 import type { KeyAndChain } from '../http/schemas.ts';
 import { readStoredFile, writeStoredFile } from '../storage/stored-file.ts';
 
@@ -144,10 +144,9 @@ export async function readSiteCertificate(
   const certificatePem = await readStoredFile(path);
   if (certificatePem === null) return null;
   const keyPath = certificatePem.includes('PRIVATE KEY-----') ? path : join(directory, KEY_FILE);
-  const keyPem = keyPath === path ? certificatePem : await readStoredFile(keyPath);
-  if (keyPem === null) throw new Error(`Its key ${keyPath} is missing.`);
-  const status = await stat(keyPath);
-  refuseWritableSecret(keyPath, status);
+  const { text: keyPem, status } = await readSecretFile(keyPath).catch((error: NodeJS.ErrnoException) => {
+    throw error.code === 'ENOENT' ? new Error(`Its key ${keyPath} is missing.`) : error;
+  });
   if (exposureOf(status) === 'readable') {
     const message = t`Users other than root can read the key of the site certificate.`;
     const remedy = t`Run \`chmod 0600 ${keyPath}\` on that node. If other users may have read the key, install a certificate with a new one.`;

@@ -79,11 +79,11 @@ const describeOverrides = ({ overrides, nodes }: StatusView): readonly string[] 
 ];
 
 /** Returns the secrets that the configuration refers to, skipping any that this host does not have. */
-function secretsToKeep({ terminal }: CommandContext, document: string): Backup['secrets'] {
+async function secretsToKeep({ terminal }: CommandContext, document: string): Promise<Backup['secrets']> {
   const secrets: Record<string, string> = {};
   for (const name of secretsNamed(document)) {
     try {
-      secrets[name] = readOwnSecret(join(SECRETS_DIRECTORY, name));
+      secrets[name] = await readOwnSecret(join(SECRETS_DIRECTORY, name));
     } catch (error) {
       if (!isNyxError(error) || (error.cause as NodeJS.ErrnoException | undefined)?.code !== 'ENOENT') throw error;
       terminal.note(`The secret ${name} is missing on this host and was not backed up.`);
@@ -149,9 +149,9 @@ export const backup: Command = {
     const read = readConfiguration(document, 'the current configuration');
     if (!read.ok)
       throw new NyxError('NYX_HOST_CONFIGURATION_UNUSABLE', read.errors.map((each) => each.rendered).join('\n\n'));
-    const secrets = secretsToKeep(context, document);
+    const secrets = await secretsToKeep(context, document);
     const names = Object.keys(secrets);
-    const key = readOwnSecret(read.configuration.keyFile);
+    const key = await readOwnSecret(read.configuration.keyFile);
     const kept: Backup = { format: FORMAT, document, key, secrets, held, witnessIdentity };
     const text = `${JSON.stringify(kept, null, 2)}\n`;
     const { terminal } = context;

@@ -22,7 +22,7 @@ export async function replicationSecret(
 ): Promise<string> {
   const secret = `drbd-${name}`;
   const path = join(SECRETS_DIRECTORY, secret);
-  if (existsSync(path)) return readOwnSecret(path).trim();
+  if (existsSync(path)) return (await readOwnSecret(path)).trim();
   if (isInUse || (await api.secrets()).some((each) => each.name === secret))
     throw new NyxError('NYX_HOST_SECRET_MISSING', `This host does not have the secret ${secret}.`, {
       remedy: `Copy /etc/drbd.d/${name}.res from the other host with mode 600, enter this host's disk in it, and repeat the command.`,
@@ -30,7 +30,8 @@ export async function replicationSecret(
   const read = readConfiguration(document, 'the current configuration');
   assert(read.ok, 'the current configuration must be valid');
   // Random values would differ if both hosts ran the command at the same time.
-  const digest = createHmac('sha256', readOwnSecret(read.configuration.keyFile)).update(secret).digest('hex');
+  const key = await readOwnSecret(read.configuration.keyFile);
+  const digest = createHmac('sha256', key).update(secret).digest('hex');
   const value = digest.slice(0, SECRET_LENGTH);
   await api.setSecret(secret, value);
   return value;

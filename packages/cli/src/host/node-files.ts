@@ -3,17 +3,17 @@
  * Installation is all-or-nothing and never overwrites a file.
  */
 
-import { existsSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { SECRETS_DIRECTORY } from '@nyx/config';
-import { isIdentifier, marked, NyxError } from '@nyx/foundation';
+import { isIdentifier, isNyxError, marked, NyxError } from '@nyx/foundation';
 import {
   createDirectories,
   createFile,
   ensureOwnDirectory,
   isOwnFile,
   openForUpdate,
-  refuseWritableSecret,
+  readSecretFile,
 } from '@nyx/foundation/files';
 
 export const CONFIGURATION_FILE = '/etc/nyx/nyx.yaml';
@@ -39,21 +39,23 @@ export const secretFiles = (secrets: Readonly<Record<string, string>>): readonly
 /** Returns the text of this host's configuration file, or `null` if there is none. */
 export const ownDocument = (): string | null => (existsSync(CONFIGURATION_FILE) ? readOwn(CONFIGURATION_FILE) : null);
 
+const unreadable = (path: string, cause: unknown): NyxError =>
+  new NyxError('NYX_CLI_FILE_UNREADABLE', `Cannot read ${path}: ${(cause as Error).message}.`, { cause });
+
 /** Returns the text of a local file. Throws `NYX_CLI_FILE_UNREADABLE`. */
 export function readOwn(path: string): string {
   try {
     return readFileSync(path, 'utf8');
   } catch (cause) {
-    throw new NyxError('NYX_CLI_FILE_UNREADABLE', `Cannot read ${path}: ${(cause as Error).message}.`, {
-      cause,
-    });
+    throw unreadable(path, cause);
   }
 }
 
-/** Like {@link readOwn}, for a secret or the cluster key. Refuses a file that other users can write. */
-export function readOwnSecret(path: string): string {
-  const text = readOwn(path);
-  refuseWritableSecret(path, statSync(path));
+/** Like {@link readOwn}, for a secret or the cluster key. Refuses a file that other users can write or have planted. */
+export async function readOwnSecret(path: string): Promise<string> {
+  const { text } = await readSecretFile(path).catch((cause: unknown) => {
+    throw isNyxError(cause) ? cause : unreadable(path, cause);
+  });
   return text;
 }
 

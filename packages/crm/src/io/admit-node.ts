@@ -1,9 +1,8 @@
 /** Admits a host to the running cluster, as a new node or in place of an old host, and returns the files that it needs. */
-import { readFile, stat } from 'node:fs/promises';
 import { type ClusterConfiguration, nodeOfHost, SECRETS_DIRECTORY } from '@nyx/config';
 import type { ClusterService, JoiningNode, JoinPreview, NodeFiles, Submitter } from '@nyx/contract';
 import { joinSentences, type Log, marked, NyxError, t } from '@nyx/foundation';
-import { refuseWritableSecret } from '@nyx/foundation/files';
+import { readSecretFile } from '@nyx/foundation/files';
 import type { ResolveSecret } from '../ports.ts';
 import type { QueryWorker } from '../query-worker/index.ts';
 import { isOnline } from '../replicated/machines/node-machine.ts';
@@ -118,8 +117,7 @@ async function filesOf(
   { by }: Submitter,
 ): Promise<NodeFiles> {
   const secrets = await secretsOf(host, await host.queryWorker.ask(by, 'secretsNamed', () => [document]));
-  refuseWritableSecret(keyFile, await stat(keyFile));
-  return { cluster, document, keyFile, key: await readFile(keyFile, 'utf8'), secrets };
+  return { cluster, document, keyFile, key: (await readSecretFile(keyFile)).text, secrets };
 }
 
 async function draftAdmission(host: AdmissionHost, newcomer: JoiningNode, requester: Submitter, replaces?: string) {

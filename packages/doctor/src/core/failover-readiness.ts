@@ -359,6 +359,7 @@ export const FAILOVER_READINESS = {
   'key-rotation-due': fromStatus('NYX_CLUSTER_KEY_ROTATION_DUE'),
   'drbd-can-lose-writes': drbdCanLoseWrites,
   'watchdog-unusable': watchdogUnusable,
+  'directory-writable': fromStatus('NYX_HOST_DIRECTORY_WRITABLE'),
   'node-unfit': fromStatus('NYX_CLUSTER_NODE_UNFIT'),
   'disk-nearly-full': diskNearlyFull,
   'failover-test-failed': failoverTestFailed,

@@ -18,6 +18,11 @@ export const HOST_ERRORS = {
     meaning: 'Users other than root can change a secret file on this host, so Nyx does not use it.',
     remedy: 'Check the content of the file, make root its owner, and set its mode to 0600.',
   },
+  NYX_HOST_DIRECTORY_WRITABLE: {
+    meaning:
+      "Users other than root own or can write a directory of secrets or keys. Nyx keeps using root's own files in it.",
+    remedy: 'Make root the owner of the directory, remove the write permission of other users, and check its files.',
+  },
   NYX_HOST_SECRET_NOT_STORED: {
     meaning: 'This node could not store a secret.',
     remedy: 'Check that /etc/nyx/secrets and /var/lib/nyx are writable and not full, then repeat the command.',

@@ -11,14 +11,16 @@ export {
 export { isReadFault, LastGood } from './last-good.ts';
 export { overwrite } from './overwrite.ts';
 export { previousFileOf, RotatingFile, readRotatedJson } from './rotating-file.ts';
-export { exposureOf, refuseWritableSecret } from './secret-file.ts';
+export { exposureOf, isPlanted, isSharedDirectory, readSecretFile } from './secret-file.ts';
 export {
   createDirectories,
   ensureOwnDirectory,
   ensureOwnDirectorySync,
   isOwnFile,
+  isRefusedPath,
   openForUpdate,
   shareWithGroup,
   trustedRealPath,
+  withPlainFile,
 } from './trusted-path.ts';
 export { createFile, replaceFile, replaceFileSync, syncDirectory, updateFile } from './write-file.ts';

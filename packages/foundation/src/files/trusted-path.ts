@@ -129,9 +129,17 @@ export const isOwnFile = (path: string): Promise<boolean> =>
     return hasTrustedOwner(status) && isPlainFile(file, status);
   }).catch(() => false);
 
-/** Opens an existing regular file for reading and writing. A FIFO, a device or a planted link is never opened. */
-export const openForUpdate = (path: string): Promise<FileHandle> =>
+/** Like {@link withTrustedPath}, for a regular file with this status. Refuses a FIFO, a device and a planted link. */
+export const withPlainFile = <T>(path: string, use: (reference: string, status: Stats) => Promise<T>): Promise<T> =>
   withTrustedPath(path, async (file) => {
-    if (await isPlainFile(file, await stat(file))) return open(file, 'r+');
+    const status = await stat(file);
+    if (await isPlainFile(file, status)) return use(file, status);
     throw refusal(`${path} is not a regular file, or is a hard link that another user may have created`);
   });
+
+/** Opens an existing regular file for reading and writing. */
+export const openForUpdate = (path: string): Promise<FileHandle> => withPlainFile(path, (file) => open(file, 'r+'));
+
+/** True if a function of this file has refused a path. An error of the file system names its system call. */
+export const isRefusedPath = (error: unknown): boolean =>
+  error instanceof Error && 'code' in error && error.code === 'EACCES' && !('syscall' in error);

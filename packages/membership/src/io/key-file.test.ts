@@ -1,4 +1,4 @@
-import { chmodSync, mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, mkdtempSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
@@ -31,6 +31,16 @@ describe('the key file', () => {
   it('is used although other users can read it', async () => {
     const keys = [generateKey()];
     expect(await readKeyFile(written('readable.key', formatKeyFile(keys), 0o644))).toEqual(keys);
+  });
+
+  it('is used in a directory that others can write, unless it is a link there', async () => {
+    const keys = [generateKey()];
+    mkdirSync(join(directory, 'shared'));
+    chmodSync(join(directory, 'shared'), 0o777);
+    const own = written('shared/own.key', formatKeyFile(keys));
+    expect(await readKeyFile(own)).toEqual(keys);
+    symlinkSync(own, join(directory, 'shared/link.key'));
+    await expect(readKeyFile(join(directory, 'shared/link.key'))).rejects.toThrow('another user may have linked it');
   });
 
   const good = formatKeyFile([new Uint8Array(32).fill(5)]);

@@ -5,10 +5,10 @@
  * encryption. During a key rotation the file has two keys. See docs/internals/membership/protection.md.
  */
 import { createHash, randomBytes } from 'node:crypto';
-import { constants, type Stats } from 'node:fs';
+import type { Stats } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
 import { marked, NyxError, restrictAccess } from '@nyx/foundation';
-import { exposureOf, replaceFile } from '@nyx/foundation/files';
+import { exposureOf, isRefusedPath, replaceFile, withPlainFile } from '@nyx/foundation/files';
 import { SHARED_KEY_BYTES } from './node-keyring.ts';
 
 const FORMAT_LINE = 'nyx-key 1';
@@ -42,7 +42,7 @@ export function replaceKeyFile(path: string, keys: readonly Uint8Array[]): Promi
 
 /**
  * Returns the keys in the file at `path`, starting with the encryption key. Throws a {@link NyxError} with the path and
- * a fix if the file is missing, writable by other users, or malformed. The manager reports a readable one.
+ * a fix if the file is missing, writable by other users, planted by one, or malformed. The manager reports a readable one.
  */
 export async function readKeyFile(path: string): Promise<readonly Uint8Array[]> {
   const file = await openKeyFile(path);
@@ -56,8 +56,13 @@ export async function readKeyFile(path: string): Promise<readonly Uint8Array[]> 
 
 async function openKeyFile(path: string): Promise<FileHandle> {
   try {
-    return await open(path, constants.O_RDONLY | constants.O_NONBLOCK);
+    return await withPlainFile(path, (file) => open(file, 'r'));
   } catch (cause) {
+    if (isRefusedPath(cause)) {
+      const message = `The cluster key ${path} is not a regular file, or another user may have linked it there.`;
+      const remedy = 'Remove it, and copy the key file from another node.';
+      throw new NyxError('NYX_RING_KEY_UNREADABLE', message, { data: { path }, remedy });
+    }
     const code = (cause as NodeJS.ErrnoException).code ?? '';
     if (code === 'ENOENT') {
       throw new NyxError('NYX_RING_KEY_MISSING', `The cluster key ${path} does not exist.`, {
@@ -73,9 +78,6 @@ async function openKeyFile(path: string): Promise<FileHandle> {
 }
 
 function checkStatus(path: string, stats: Stats): void {
-  if (!stats.isFile()) {
-    throw new NyxError('NYX_RING_KEY_UNREADABLE', `The cluster key ${path} is not a regular file.`, { data: { path } });
-  }
   if (exposureOf(stats) !== 'writable') return;
   const mode = (stats.mode & 0o777).toString(8).padStart(4, '0');
   const message = `Users other than root can change the cluster key ${path} (owner ${stats.uid}, mode ${mode}).`;

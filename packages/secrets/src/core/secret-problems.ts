@@ -41,16 +41,19 @@ export function secretProblems(
   );
 }
 
+/** `planted`: another user may have linked the file there. A `chmod` or `chown` would change the target of that link. */
+export type FileAccess = Exposure | 'planted';
+
 /** One `chmod -R` affects all files in `directory`, so they share a problem. A further file ends its acknowledgment. */
 export function exposureProblems(
   node: string,
   directory: string,
-  namesWith: (exposure: Exposure) => readonly string[],
+  namesWith: (access: FileAccess) => readonly string[],
 ): NodeProblem[] {
   const problem = (code: NyxErrorCode, names: readonly string[], message: string, remedy: string): NodeProblem[] =>
     names.length === 0 ? [] : [{ code, message, remedy, nodes: [node], subject: names.join(' ') }];
   const filesOf = (names: readonly string[]): string => `${directory}/${names.length === 1 ? names[0] : '*'}`;
-  const [readable, writable] = [namesWith('readable'), namesWith('writable')];
+  const [readable, writable, planted] = [namesWith('readable'), namesWith('writable'), namesWith('planted')];
   return [
     ...problem(
       'NYX_HOST_SECRET_EXPOSED',
@@ -63,6 +66,12 @@ export function exposureProblems(
       writable,
       t`${node} does not use secrets that users other than root can change: ${listed(writable)}`,
       t`Check the content of the files, then run \`${restrictAccess(filesOf(writable))}\` on ${node}.`,
+    ),
+    ...problem(
+      'NYX_HOST_SECRET_WRITABLE',
+      planted,
+      t`${node} does not use secrets that another user may have linked to other files: ${listed(planted)}`,
+      t`Run \`rm ${planted.map((name) => `${directory}/${name}`).join(' ')}\` on ${node}. Then set each value again: [[nyxctl secret set NAME]]`,
     ),
   ];
 }

@@ -1,10 +1,10 @@
 /** Reads secrets. Each secret is a file, which only root should be able to read. */
 
-import { readFile, stat } from 'node:fs/promises';
+import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeSecret } from '@nyx/config';
 import { isIdentifier, NyxError, t } from '@nyx/foundation';
-import { refuseWritableSecret } from '@nyx/foundation/files';
+import { readSecretFile } from '@nyx/foundation/files';
 
 const FINAL_NEWLINE = /\r?\n$/;
 
@@ -23,14 +23,13 @@ function secretPath(directory: string, name: string): string {
 export function secretsIn(directory: string): (name: string) => Promise<string> {
   return async (name) => {
     const path = secretPath(directory, name);
-    const facts = await stat(path).catch((cause: unknown) => {
+    await stat(path).catch((cause: unknown) => {
       throw new NyxError('NYX_HOST_SECRET_MISSING', t`The secret "${name}" was not found at ${path}`, {
         data: { path },
         remedy: t`Set the value: [[${writeSecret(name)}]]`,
         cause,
       });
     });
-    refuseWritableSecret(path, facts);
-    return secretValue(await readFile(path, 'utf8'));
+    return secretValue((await readSecretFile(path)).text);
   };
 }

@@ -8,17 +8,20 @@
  */
 import { readdir, readFile, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type Exposure, isIdentifier } from '@nyx/foundation';
+import { isIdentifier } from '@nyx/foundation';
 import {
   ensureOwnDirectory,
   exposureOf,
+  isPlanted,
   isReadFault,
   LastGood,
+  readSecretFile,
   replaceFile,
   syncDirectory,
 } from '@nyx/foundation/files';
 import { type Static, Type } from 'typebox';
 import { Check } from 'typebox/value';
+import type { FileAccess } from '../core/secret-problems.ts';
 import {
   type Author,
   mergeVersions,
@@ -52,7 +55,7 @@ export class SecretStore {
   /** The modification time of each file, at the last look. */
   #modified = new Map<string, number>();
   /** Who else could use each file, at the last look. */
-  readonly #exposures = new Map<string, Exposure>();
+  readonly #exposures = new Map<string, FileAccess>();
   #saved = serialized(this.#known);
   #queue: Promise<unknown> = Promise.resolve();
   readonly #values = new Map<string, LastGood<string>>();
@@ -106,7 +109,7 @@ export class SecretStore {
   }
 
   /** Returns the names of the files that had this exposure at the last look. */
-  namesWith(exposure: Exposure): string[] {
+  namesWith(exposure: FileAccess): string[] {
     return [...this.#modified.keys()].filter((name) => this.#exposures.get(name) === exposure).sort();
   }
 
@@ -127,11 +130,11 @@ export class SecretStore {
   valuesOf(names: readonly string[]): Promise<{ name: string; version: string; text: string }[]> {
     return this.#enqueue(async () => {
       await this.#scan();
-      const trusted = names.filter((name) => this.#exposures.get(name) !== 'writable');
+      const trusted = names.filter((name) => !['writable', 'planted'].includes(this.#exposures.get(name) ?? ''));
       const held = trusted
         .map((name) => this.entry(name))
         .filter((each) => each.state === 'current' && !each.isRemoved);
-      const read = (name: string) => readFile(join(this.#directory, name), 'utf8');
+      const read = async (name: string) => (await readSecretFile(join(this.#directory, name))).text;
       return Promise.all(held.map(async ({ name, version }) => ({ name, version, text: await read(name) })));
     });
   }
@@ -189,9 +192,10 @@ export class SecretStore {
     const listed = (await readdir(this.#directory).catch(() => [])).filter(isStorableName);
     for (const name of new Set([...listed, ...this.#modified.keys()])) {
       const beforeMs = this.#modified.get(name);
-      const modifiedMs = await stat(join(this.#directory, name)).then(
-        (facts) => {
-          this.#exposures.set(name, exposureOf(facts));
+      const path = join(this.#directory, name);
+      const modifiedMs = await stat(path).then(
+        async (facts) => {
+          this.#exposures.set(name, (await isPlanted(path)) ? 'planted' : exposureOf(facts));
           return facts.isFile() ? facts.mtimeMs : undefined;
         },
         (error: unknown) => (isReadFault(error) ? beforeMs : undefined),

@@ -33,6 +33,7 @@ const WARNING_PROBLEMS: Readonly<Record<string, Partial<ProblemDraft>>> = {
   NYX_RING_KEY_WRITABLE: { kind: 'security' },
   NYX_HOST_SECRET_EXPOSED: { kind: 'security' },
   NYX_HOST_SECRET_WRITABLE: { kind: 'security' },
+  NYX_HOST_DIRECTORY_WRITABLE: { kind: 'security' },
   NYX_API_AUDIT_NOT_STORED: { kind: 'security' },
   NYX_API_CERTIFICATE_INVALID: { kind: 'security' },
   NYX_API_CERTIFICATE_EXPIRING: { kind: 'security' },
