@@ -1,6 +1,6 @@
 /** Runs system programs and collects their output. */
 import { spawn } from 'node:child_process';
-import { NyxError, toEnglish } from '@nyx/foundation';
+import { NyxError } from '@nyx/foundation';
 
 export interface CommandResult {
   /** The exit status, or 1 if the program was killed by a signal. */
@@ -45,7 +45,9 @@ export async function requireCommand(program: string, args: readonly string[], i
  * unless the command reads the state directory, where messages are stored with their marks.
  */
 export function withoutMessageMarks(command: string, result: CommandResult): CommandResult {
-  const line = `${result.stdout}\n${result.stderr}`.split('\n').find((each) => toEnglish(each) !== each);
+  const line = `${result.stdout}\n${result.stderr}`
+    .split('\n')
+    .find((each) => /\p{Noncharacter_Code_Point}/u.test(each));
   if (line === undefined || command.includes('/var/lib/nyx')) return result;
   throw new Error(`${command} printed a message that was not rendered: ${line}`);
 }

@@ -44,6 +44,7 @@ afterEach(async () => {
   server.closeAllConnections();
   await new Promise((resolve) => server.close(resolve));
   await fixture.close();
+  expect(JSON.stringify(posts)).not.toMatch(/\p{Noncharacter_Code_Point}/u);
 });
 
 const webhook = (): string => `http://127.0.0.1:${(server.address() as AddressInfo).port}/hooks/opensesame`;
@@ -93,7 +94,6 @@ test('Mattermost gets a procedure as a list with code spans, and other recipient
     { attachments: [{ text: '1. Check `df -h` for ‘rm -r a‘.\n2. Run: `systemctl stop pg@15 && sync`' }] },
     { text: 'Check `df -h` for `rm -r a`. Run: systemctl stop pg@15 && sync' },
   ]);
-  expect(JSON.stringify(posts)).not.toMatch(/\p{Noncharacter_Code_Point}/u);
 });
 
 test('the text around a procedure is not part of its steps', async () => {

@@ -51,6 +51,19 @@ export interface NyxctlFixture {
   remove(): Promise<void>;
 }
 
+/** Returns the output. Throws if it has a noncharacter, such as a mark of a message, so that every test rejects those. */
+function readable(output: string): string {
+  const found = /\p{Noncharacter_Code_Point}.*/u.exec(output);
+  if (found) throw new Error(`nyxctl printed a noncharacter: ${found[0]}`);
+  return output;
+}
+
+const finished = (code: number, stdout: string, stderr: string): Finished => ({
+  code,
+  stdout: readable(stdout),
+  stderr: readable(stderr),
+});
+
 /** A `nyxctl` process that runs until it is interrupted. */
 interface Watched {
   lines(): readonly string[];
@@ -68,7 +81,7 @@ function watched(child: ChildProcess): Watched {
     text += part;
   });
   const ended = new Promise<number | null>((resolve) => child.once('close', resolve));
-  const lines = () => text.split('\n').slice(0, -1);
+  const lines = () => readable(text).split('\n').slice(0, -1);
   return {
     lines,
     lineCount: () => lines().length,
@@ -119,7 +132,7 @@ async function runBefore(
       }),
   };
   const code = await nyxctl(argv, terminal, new AbortController().signal);
-  return { code, stdout: withoutCommandMarks(stdout.join('')), stderr: withoutCommandMarks(stderr.join('')) };
+  return finished(code, withoutCommandMarks(stdout.join('')), withoutCommandMarks(stderr.join('')));
 }
 
 /** Replaces paths and durations that vary between runs, for comparison with a golden file. */
@@ -139,12 +152,12 @@ export function nyxctlFixture(): NyxctlFixture {
   const sockets = ['--socket', socketPath, '--ring-socket', ringSocketPath];
   const env = { PATH: process.env.PATH ?? '', TZ: 'UTC', HOME: directory };
   const run = (...argv: string[]): Promise<Finished> =>
-    new Promise((resolve) => {
+    new Promise<Finished>((resolve) => {
       execFile(process.execPath, [PROGRAM, ...argv], { env, cwd: directory }, (error, stdout, stderr) => {
         const { code } = (error ?? { code: 0 }) as Pick<ExecFileException, 'code'>;
         resolve({ code: typeof code === 'number' ? code : -1, stdout, stderr });
       });
-    });
+    }).then(({ code, stdout, stderr }) => finished(code, stdout, stderr));
   return {
     service,
     directory,
@@ -185,7 +198,7 @@ export function nyxctlFixture(): NyxctlFixture {
       const command = [process.execPath, PROGRAM, ...sockets, ...argv].map(shellWord).join(' ');
       const session = ['-qc', `stty cols 80 rows 24; ${command}`, '/dev/null'];
       const { stdout } = await promisify(execFile)('script', session, { env });
-      return stripVTControlCharacters(stdout).trimEnd().split('\r\n');
+      return stripVTControlCharacters(readable(stdout)).trimEnd().split('\r\n');
     },
     watch(...argv) {
       const given = argv.includes('--socket') ? argv : [...sockets, ...argv];

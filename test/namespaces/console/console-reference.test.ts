@@ -58,6 +58,32 @@ describe.skipIf(!canBrowse)('the console on the reference cluster', () => {
     }
   });
 
+  it.for(['en', 'ja'])('breaks no label of four links, in the diagram and beside the table: %s', async (locale) => {
+    const { session, visitor } = fixture();
+    const page = await visitor.enter('nyx-primary', { locale });
+    // The lab has two links, so the page gets an altered status and no updates.
+    await page.route(/\/api\/v1\/live/, (route) => route.abort());
+    const status = await session.lab.api('nyx-primary').status();
+    const [resource] = status.resources;
+    const spares = Array.from({ length: 8 }, (_, index) => ({ ...resource, id: `spare-${index}` }));
+    for (const [state, resources] of [
+      ['up', status.resources],
+      ['down', [...status.resources, ...spares]],
+    ] as const) {
+      const nodes = status.nodes.map((node) => ({
+        ...node,
+        links: [...node.links, ...node.links].map((each, link) => ({ ...each, link, state, roundTripUs: 912 })),
+      }));
+      await page.route(/\/api\/v1\/status/, (route) => route.fulfill({ json: { ...status, nodes, resources } }));
+      await page.reload();
+      await page.locator('.wires li').nth(3).waitFor();
+      for (const width of [1366, 390]) {
+        await page.setViewportSize({ width, height: 768 });
+        expect.soft(await visitor.barriersOf(page), `${state} at ${width} px`).toEqual([]);
+      }
+    }
+  });
+
   it('keeps the role of an instance that cannot be checked, and leaves the other instance green', async () => {
     const { session, visitor } = fixture();
     const active = await session.activeNode();

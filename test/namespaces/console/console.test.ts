@@ -320,8 +320,12 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     expect(await page.evaluate('navigator.clipboard.readText()')).toMatch(/^nyxctl config show .* stop nyxd$/);
     expect(await step.locator('p').allTextContents()).toEqual(['On every node, run:']);
     expect(await step.textContent()).toContain(`On ${cluster().nodes.join(', ')}`);
-    expect(await page.content()).not.toMatch(/\p{Noncharacter_Code_Point}/u);
     expect(await visitor.barriersOf(page)).toEqual([]);
+    // The problem enters the history, with its next step, when it has caused an alert.
+    await page
+      .locator('.incident code.inline', { hasText: 'nyxctl' })
+      .first()
+      .waitFor({ state: 'attached', timeout: 2 * DEADLINE_MS });
     await edit('s/^ring-port: 334/ring-port: 290/');
     await isWell(page);
   });

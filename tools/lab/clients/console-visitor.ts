@@ -20,6 +20,26 @@ const DISABLED_FEATURES = `--disable-features=${[
 const PAGE_TIMEOUT_MS = DEADLINE_MS;
 const PASSWORD = 'a long enough password';
 
+/** Runs in each page. Reports each text and attribute that has a noncharacter, however briefly it is shown. */
+const WATCH_MARKS = String.raw`new MutationObserver(() => {
+  const found = document.documentElement.outerHTML.match(/\p{Noncharacter_Code_Point}.{0,80}/u);
+  if (found) reportMark(found[0]);
+}).observe(document, { subtree: true, childList: true, characterData: true, attributes: true })`;
+
+/** Evaluates to the short words and numbers that a line break divides. Long ones, such as paths, may break anywhere. */
+const BROKEN_WORDS = String.raw`(() => {
+  const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+  const broken = [];
+  while (texts.nextNode())
+    for (const { 0: word, index } of texts.currentNode.data.matchAll(/(?<!\S)\w{2,10}(?!\S)/g)) {
+      const range = new Range();
+      range.setStart(texts.currentNode, index);
+      range.setEnd(texts.currentNode, index + word.length);
+      if (new Set([...range.getClientRects()].map(({ top }) => top)).size > 1) broken.push(word);
+    }
+  return broken;
+})()`;
+
 /** Navigates to a console route, such as `#/incidents`, without reloading the page. */
 export const goTo = (page: Page, place: string): Promise<unknown> => page.goto(new URL(place, page.url()).href);
 
@@ -28,6 +48,7 @@ export class Visitor {
   readonly #browser: Browser;
   readonly #leave = new AbortController();
   readonly #urls = new Map<string, string>();
+  readonly #marks = new Set<string>();
   #hasUser = false;
   /** Errors reported by the pages, including Content Security Policy violations. */
   readonly complaints: string[] = [];
@@ -56,6 +77,8 @@ export class Visitor {
     const viewport = { width: 1280, height: 900 };
     const context = await this.#browser.newContext({ ignoreHTTPSErrors: true, viewport, ...options });
     context.setDefaultTimeout(PAGE_TIMEOUT_MS);
+    await context.exposeFunction('reportMark', (text: string) => void this.#marks.add(text));
+    await context.addInitScript(WATCH_MARKS);
     return context;
   }
 
@@ -107,7 +130,7 @@ export class Visitor {
     return page;
   }
 
-  /** Returns the accessibility violations that axe finds on the page in its current state, and horizontal overflow. */
+  /** Returns the accessibility violations that axe finds on the page in its current state, horizontal overflow and broken words. */
   async barriersOf(page: Page): Promise<readonly string[]> {
     // By default axe opens another page for each analysis. Only cross-origin frames need that, and the console has none.
     const { violations } = await new AxeBuilder({ page }).setLegacyMode().analyze();
@@ -115,13 +138,17 @@ export class Visitor {
     return [
       ...violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`),
       ...(overflow > 0 ? [`the page is ${overflow} px too wide`] : []),
+      ...(await page.evaluate<string[]>(BROKEN_WORDS)).map((word) => `a line ends inside "${word}"`),
     ];
   }
 
-  /** Closes all pages and clears the recorded errors. */
+  /** Closes all pages and clears the recorded errors. Rejects if a page has shown a mark of a message at any time. */
   async closePages(): Promise<void> {
     await Promise.all(this.#browser.contexts().map((context) => context.close()));
     this.complaints.length = 0;
+    const marks = [...this.#marks];
+    this.#marks.clear();
+    if (marks.length > 0) throw new Error(`The console showed noncharacters: ${marks.join('\n')}`);
   }
 
   async end(): Promise<void> {

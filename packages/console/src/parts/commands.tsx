@@ -5,22 +5,21 @@ import { type ComponentChildren, Fragment, options } from 'preact';
 import { useState } from 'preact/hooks';
 import { texts } from '../texts/index.ts';
 
-function withCode(children: ComponentChildren): ComponentChildren {
-  if (Array.isArray(children)) return children.map(withCode);
-  if (typeof children !== 'string' || withoutCommandMarks(children) === children) return children;
-  return spansOf(children).map(({ kind, text }) => (kind === 'prose' ? text : <code class="inline">{text}</code>));
-}
+const withCode = (message: string): ComponentChildren =>
+  spansOf(message).map(({ kind, text }) => (kind === 'prose' ? text : <code class="inline">{text}</code>));
 
-/** From now on, each element shows the marked commands in its text as code. A message can appear on any screen. */
+/** From now on, each text shows its marked commands as code. A message can appear on any screen. */
 export function showCommandsAsCode(): void {
   const next = options.vnode;
   options.vnode = (vnode) => {
-    const props: Record<string, unknown> = vnode.props;
-    if (typeof vnode.type === 'string')
-      for (const [name, value] of Object.entries(props)) {
-        if (name === 'children') props.children = withCode(vnode.props.children);
-        else if (typeof value === 'string') props[name] = withoutCommandMarks(value);
-      }
+    // Preact makes a node of each text, whether an element, a fragment or a component has it. Its props are the text.
+    const props: Record<string, unknown> | string = vnode.props;
+    if (typeof props === 'string') {
+      if (withoutCommandMarks(props) !== props)
+        Object.assign(vnode, { type: Fragment, props: { children: withCode(props) } });
+    } else if (typeof vnode.type === 'string')
+      for (const [name, value] of Object.entries(props))
+        if (name !== 'children' && typeof value === 'string') props[name] = withoutCommandMarks(value);
     next?.(vnode);
   };
 }
