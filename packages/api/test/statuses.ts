@@ -91,7 +91,7 @@ const lostOn = (node: string, error: string): Known => ({
     {
       code: 'NYX_CLUSTER_FENCING_FAILS',
       message: `Failover is blocked: ${node} could not be fenced.`,
-      remedy: marked`Make sure that ${node} is powered off, which interrupts its services. A takeover while it runs can destroy data. If failover stays blocked, run: [[nyxctl recover]]`,
+      remedy: marked`If failover stays blocked, make sure that ${node} is powered off, which interrupts its services. A takeover while it runs can destroy data. Then run: [[nyxctl recover]]`,
       problem: { kind: 'fencing', severity: 'critical', nodes: [node], error },
     },
   ],

@@ -28,10 +28,12 @@ it.each(['config show', 'config show --json'])('adds no line break to %s', async
   expect(await fixture.onTerminal(...command.split(' '))).toEqual(stdout.trimEnd().split('\n'));
 });
 
-it('keeps the headline and the next step of a long status in view', async () => {
+it('keeps the headline and the next step of a long status in view, and prints the step once', async () => {
   const status = statuses.lostUnfencedStatus();
   fixture.service.show(status);
-  const visible = (await fixture.onTerminal('status')).slice(-23).join(' ').replace(/ +/g, ' ');
+  const lines = await fixture.onTerminal('status');
+  expect(lines.filter((line) => line.includes('nyxctl recover'))).toHaveLength(1);
+  const visible = lines.slice(-23).join(' ').replace(/ +/g, ' ');
   expect(visible).toContain(status.verdict.headline);
   expect(visible).toContain(forPrograms(status.verdict.problems[0]?.nextStep?.text));
 });

@@ -82,14 +82,26 @@ export function statusScreen(status: StatusView, options: ScreenOptions, rows = 
   return [...head, ...(fits ? [...cluster, ...services] : [...services, ...cluster])];
 }
 
-/** Repeats the headline, the worst problem and the first advice, below a screen whose top has scrolled out of view. */
-export function statusFooter(status: StatusView, options: ScreenOptions): string[] {
+/**
+ * Returns the lines of a screen whose top scrolls out of view. They end with the headline, the worst problem and the first
+ * advice. That advice appears only there, so that a command is not offered twice.
+ */
+export function withFooter(
+  status: StatusView,
+  options: ScreenOptions,
+  screen: (status: StatusView) => string[],
+): string[] {
   const { columns, styles } = options;
-  const open = status.verdict.problems.filter(({ acknowledgment }) => acknowledgment === null);
+  const { verdict } = status;
+  const open = verdict.problems.filter(({ acknowledgment }) => acknowledgment === null);
   const advised = open.find(({ nextStep, countdown }) => nextStep || countdown);
   const shown = open.filter((each, index) => index === 0 || each === advised);
   const others = open.length - shown.length;
+  const problems = verdict.problems.map((each) =>
+    each === advised ? { ...each, nextStep: null, countdown: null } : each,
+  );
   return [
+    ...screen({ ...status, verdict: { ...verdict, problems } }),
     '',
     ...verdictLines(status, columns, styles).slice(0, 1),
     ...shown.flatMap((each) => healthProblemLines(each, status.at, options)),

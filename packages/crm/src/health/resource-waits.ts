@@ -68,10 +68,7 @@ export function resourceWait(
     const fencing = pendingFencing(state).find((operation) => operation.target === node.name);
     const lacksDevice = fencing?.phase === 'delayed' && fencingObstacle({ state, configuration }, node.name) !== null;
     const phase = lacksDevice ? 'no-device' : (fencing?.phase ?? null);
-    return {
-      why: phrase('on-lost-node', { role, node: node.name, phase, hasFailed: Boolean(fencing?.lastError) }),
-      awaits,
-    };
+    return { why: phrase('on-lost-node', { role, node: node.name, phase }), awaits };
   }
   const why = describeOtherWait(state, configuration, names);
   return why === null ? null : { why };

@@ -55,12 +55,10 @@ export const RESOURCE_PHRASES = {
     role,
     node,
     phase,
-    hasFailed,
-  }: With<'role' | 'node'> & { phase: keyof typeof FENCING_PHASE_TEXT | null; hasFailed: boolean }) => {
+  }: With<'role' | 'node'> & { phase: keyof typeof FENCING_PHASE_TEXT | null }) => {
     const doubt = mayStillBeOn(role, node);
-    const lost = phase ? FENCING_PHASE_TEXT[phase](doubt) : t`${doubt}, which is lost and must be fenced`;
-    // The verdict shows the error of the fencing once, for all resources.
-    return hasFailed ? t`${lost}. If ${node} is powered off, run: [[nyxctl recover]]` : lost;
+    // The verdict shows the error of the fencing and the next steps once, for all resources.
+    return phase ? FENCING_PHASE_TEXT[phase](doubt) : t`${doubt}, which is lost and must be fenced`;
   },
   'on-unobserved-node': ({ node }: With<'node'>) => t`Nyx cannot observe it on ${node}`,
   'on-absent-node': ({ role, node, condition }: With<'role' | 'node'> & { condition: keyof typeof ABSENCE_TEXT }) =>

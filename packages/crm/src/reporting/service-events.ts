@@ -71,8 +71,11 @@ export type OutageCause = Readonly<
 /** Describes the cause of an outage of `count` resources, in whole sentences. */
 export function describeOutageCause(cause: OutageCause, count: number): string {
   switch (cause.type) {
+    // The problem of a lost node has the steps, and begins with the safe one.
     case 'replica-frozen':
-      return joinSentences([cause.reason, cause.remedy].map((each) => withPeriod(renderPhrase(each))));
+      return joinSentences(
+        [cause.reason, ...(cause.lostNode ? [] : [cause.remedy])].map((each) => withPeriod(renderPhrase(each))),
+      );
     case 'unreachable':
       return t`Clients cannot reach ${cause.node}: ${cause.reason}.`;
     case 'unanswered':
@@ -85,7 +88,7 @@ export function describeOutageCause(cause: OutageCause, count: number): string {
     // These sentences do not say where the resources ran, because some may only depend on a resource of that node.
     case 'node-lost':
       return cause.awaitsFencing
-        ? t`${cause.node} is not responding and has not been fenced yet. If ${cause.node} is powered off, run: [[nyxctl recover]].`
+        ? t`${cause.node} is not responding and has not been fenced yet.`
         : t`${cause.node} is not responding.`;
     case 'awaits-witness':
       return t`${cause.node} is absent, and the witness has not allowed its peer to continue alone. Check the witness, and run on both nodes: [[*# nyxctl status]].`;

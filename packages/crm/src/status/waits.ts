@@ -115,7 +115,7 @@ export function describeNodeWait(input: StatusInput, name: string, record: NodeR
   return input.configuration && describeAccessWait(input.state, input.configuration, name);
 }
 
-/** Like `describeNodeWait`, but adds the command that ends the wait if only a repair or an operator can end it. */
+/** Like `describeNodeWait`, but says how the wait for a node that has left ends. Failed fencing has a problem with its steps. */
 export function describeNodeWaitWithRemedy(
   input: StatusInput,
   name: string,
@@ -126,13 +126,7 @@ export function describeNodeWaitWithRemedy(
   if (awaitsWatchdogOf(input, name) || lacksWin(input) || hasPeerWon(input)) return awaited;
   if (awaited !== null && record?.condition === 'left' && mayRunOn(input.state, name).length > 0)
     return t`${awaited}. Outside maintenance mode, the wait ends when a fence device reports that ${name} is powered off. If it is off and no device reports that, run: [[nyxctl recover]]`;
-  const isStuck = pendingFencing(input.state).some(
-    ({ target, phase, lastError }) => target === name && (phase === 'no-device' || lastError),
-  );
-  const isAbsent = pendingAbsentNodes(input).some((node) => node.name === name);
-  return awaited !== null && isStuck && isAbsent
-    ? t`${awaited}. If ${name} is powered off, run: [[nyxctl recover]]`
-    : awaited;
+  return awaited;
 }
 
 /**
@@ -193,7 +187,7 @@ function describeMultipleActive(input: StatusInput, absent: readonly NodeRecord[
 }
 
 /** Describes how an operator can end the wait for absent nodes, and the risk of doing so. */
-export const recoveryRemedy = (input: StatusInput, absent: readonly NodeRecord[]): string =>
+const recoveryRemedy = (input: StatusInput, absent: readonly NodeRecord[]): string =>
   t`If you have verified that ${namesOf(absent)} ${isOrAre(absent)} powered off, run: [[nyxctl recover]]. ${describeRecoveryRisk(input, absent)}`;
 
 /** The command shows the evidence and the risk, and asks for a confirmation. */

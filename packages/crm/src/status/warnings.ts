@@ -11,7 +11,7 @@ import {
 } from '@nyx/config';
 import type { ResourceStatus, Warning } from '@nyx/contract';
 import { type DetailedWarning, nextStepOf, type StepDraft } from '@nyx/contract/problems';
-import { joinSentences, listed, listedInFull, t, translated } from '@nyx/foundation';
+import { inSteps, joinSentences, listed, listedInFull, t, translated } from '@nyx/foundation';
 import { volumesNeedingPacemaker } from '../health/pacemaker-handlers.ts';
 import { pendingAbsentNodes } from '../replicated/apply/nodes/presence.ts';
 import { isOnline } from '../replicated/machines/node-machine.ts';
@@ -35,7 +35,7 @@ import { isChecked } from './fencing-status.ts';
 import { replicaWarnings } from './replica-status.ts';
 import { standbyWarnings } from './standby-on-fail.ts';
 import type { StatusInput } from './view-input.ts';
-import { recoveryRemedy, waitWarnings } from './waits.ts';
+import { describeRecoveryRisk, waitWarnings } from './waits.ts';
 import { awaitsWatchdogOf, hasPeerWon, lacksWin, witnessStatus } from './witness-status.ts';
 import { witnessWarnings } from './witness-warnings.ts';
 
@@ -241,6 +241,16 @@ function fencingWarnings(input: StatusInput): DetailedWarning[] {
   return [...warnings, ...failedFencingWarnings(input)];
 }
 
+/** Returns the step that ends a blocked failover without a risk. The device cannot be changed before that, but its secret can. */
+function fencingRepair({ state, configuration }: StatusInput, target: string): string[] {
+  const devices = configuration ? devicesFor(configuration, target) : [];
+  const device = devices.find(({ id }) => state.devices[id]?.state === 'failing') ?? devices[0];
+  if (!device) return [];
+  return [
+    t`Repair the fence device: check the network path to it, its password, and its permission to control power. Nyx retries automatically. To test it, run: [[nyxctl fence-device test ${device.id}]].`,
+  ];
+}
+
 const failedFencingWarnings = (input: StatusInput): DetailedWarning[] =>
   pendingFencing(input.state).flatMap(({ target, phase, attempt, lastError }): DetailedWarning[] => {
     const hasDevice = phase !== 'no-device';
@@ -248,10 +258,12 @@ const failedFencingWarnings = (input: StatusInput): DetailedWarning[] =>
     // This is an earlier order to reset, perhaps for this node. The witness decides first, and has its own problem.
     if (!hasDevice && (lacksWin(input) || hasPeerWon(input))) return [];
     const error = renderPhrase(lastError ?? t`no device can fence it`);
-    const repair = hasDevice
-      ? t`Repair the fence device. Nyx retries automatically.`
-      : t`Configure a fence device for ${target}.`;
-    const remedy = withoutFencing(input, target, repair);
+    const repair = hasDevice ? fencingRepair(input, target) : [];
+    const remedy = inSteps([
+      ...repair,
+      t`If failover stays blocked, make sure that ${target} is powered off, which interrupts its services. A takeover while it runs can destroy data. Then run: [[nyxctl recover]]`,
+    ]);
+    const absent = pendingAbsentNodes(input).filter(({ name }) => name === target);
     const base = hasDevice
       ? warning('NYX_CLUSTER_FENCING_FAILS', t`fencing of ${target} failed (attempt ${attempt}): ${error}`, remedy)
       : warning('NYX_CLUSTER_NO_FENCE_DEVICE', t`${target} must be fenced, but ${error}`, remedy);
@@ -261,11 +273,11 @@ const failedFencingWarnings = (input: StatusInput): DetailedWarning[] =>
       severity: 'critical',
       summary: t`Failover is blocked: ${target} could not be fenced.`,
       ...(hasDevice ? { error } : { causes: [error] }),
-      nextStep: nextStepOf(
-        t`Make sure that ${target} is powered off, which interrupts its services. A takeover while it runs can destroy data. If failover stays blocked, run: [[nyxctl recover]]`,
-        { type: 'recover', node: target },
-      ),
-      details: [remedy],
+      nextStep: nextStepOf(remedy, { type: 'recover', node: target }),
+      details: [
+        absent.length > 0 ? describeRecoveryRisk(input, absent) : null,
+        hasDevice ? null : t`Configure a fence device for ${target}.`,
+      ],
       nodes: [target],
     } as const;
     return [{ ...base, problem }];
@@ -312,17 +324,6 @@ function sparedNodeWarnings({ state, configuration, plan, epochMs, clusterMs }: 
       const nextStep = nextStepOf(remedy, { type: 'cleanup', resource, node });
       return { ...warning('NYX_CLUSTER_STOP_BLOCKED', message, remedy), problem: { nextStep } };
     });
-}
-
-/**
- * Adds `nyxctl recover` to a remedy. A fence device often fails with its host, and then an operator must confirm that
- * the host is off.
- */
-function withoutFencing(input: StatusInput, target: string, remedy: string): string {
-  const absent = pendingAbsentNodes(input).filter((node) => node.name === target);
-  return absent.length === 0
-    ? joinSentences([remedy, t`Or power off ${target} manually, then confirm that with: [[nyxctl recover]]`])
-    : joinSentences([remedy, recoveryRemedy(input, absent)]);
 }
 
 const handlerWarnings = ({ state, configuration, isCurrent }: StatusInput): DetailedWarning[] =>

@@ -12,7 +12,7 @@ const fenced = (node: string) =>
     `^${node} was fenced and has not rejoined.*no other node takes over service.*systemctl start nyxd`,
   );
 const BLOCKED = expect.stringMatching(
-  `^service may be down. ${lost('node-1')} Failover is blocked: node-1 could not be fenced.*the device does not answer.*destroy data.*nyxctl recover`,
+  `^service may be down. ${lost('node-1')} Failover is blocked: node-1 could not be fenced.*the device does not answer.*nyxctl fence-device test.*destroy data.*nyxctl recover`,
 );
 const REBOOT = 'Cause: the cluster is starting again after a reboot of node-1 and node-2.';
 

@@ -68,11 +68,25 @@ it.each([
 });
 
 describe('a lost node that cannot be fenced', () => {
+  it('has the repair of its device as the first step, and the recovery once in the whole status', () => {
+    const status = deadWithItsDevice().core('node-2').status();
+    expect(status.verdict.problems[0]?.nextStep?.text).toMatch(
+      /^Repair the fence device.*nyxctl fence-device test power-1\b.*If failover stays blocked.*nyxctl recover$/,
+    );
+    const { problems, ...verdict } = status.verdict;
+    // A service and the list of steps repeat the text of the problem's step.
+    const shown = [
+      verdict,
+      status.nodes,
+      status.resources,
+      problems.map((each) => ({ ...each, nextStep: each.nextStep?.text })),
+    ];
+    expect(JSON.stringify(shown).match(/nyxctl recover/g)).toHaveLength(1);
+  });
+
   it('is failed over once an operator confirms that it is off, and the status explains how', () => {
     const cluster = deadWithItsDevice();
-    expect(remedies(cluster, 'node-2')).toContain(
-      'If you have verified that node-1 is powered off, run: nyxctl recover.',
-    );
+    expect(remedies(cluster, 'node-2')).toMatch(/make sure that node-1 is powered off.*run: nyxctl recover/);
     const { absent, blockedBy, lastRan, risk, needsRoot } = cluster.core('node-2').recovery();
     expect(needsRoot).toBe(false);
     expect(blockedBy).toMatch(/^node-2 is waiting for node-1; failover is blocked: node-1 could not be fenced \(/);

@@ -112,7 +112,9 @@ describe('the status with a witness', () => {
       takeoverGaps: [{ node: 'node-1' }],
     });
     scene.kill('node-1');
-    expect(reach(scene, 'node-2', 'alone', 15_000).nodes[0]?.pending).toMatch(/^failover is blocked.*nyxctl recover$/);
+    const { nodes, verdict } = reach(scene, 'node-2', 'alone', 15_000);
+    expect(nodes[0]?.pending).toMatch(/^failover is blocked/);
+    expect(verdict.problems[0]?.nextStep?.text).toMatch(/nyxctl recover$/);
   });
 
   it('says that an idle peer is spared, and warns the loser that its peer has continued', () => {

@@ -75,6 +75,20 @@ export const NODE_SITUATIONS: readonly Situation[] = [
     },
   },
   {
+    name: 'repairs the path to the BMC while failover is blocked',
+    follows: ['A node is dead and cannot be fenced'],
+    async run({ site, active, idle, printed }) {
+      await site.plugBmcs(false);
+      await active.freeze();
+      await untilProblem(idle, /could not be fenced/, 'unknown', 'down');
+      const command = await advised(idle, 'nyxctl fence-device test');
+      expect(command).toBe(printed('nyxctl fence-device test DEVICE', command.split(' ').at(-1)));
+      await site.plugBmcs(true);
+      await idle.must(command);
+      await untilServed(site, idle);
+    },
+  },
+  {
     name: "corrects the BMC's password while failover is blocked",
     follows: ['A node is dead and cannot be fenced'],
     async run({ active, idle, printed }) {

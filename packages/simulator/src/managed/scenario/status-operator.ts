@@ -15,6 +15,8 @@ import { commandOf, failsRequiredTest, isCommandConditional, isPostponed, type T
 export const LOOK_MS = 2500;
 /** The time from a manual power-off until the operator is back at the terminal. */
 const WALK_MS = 2000;
+/** How long the operator gives Nyx to retry a fencing, after the repair of its device. */
+const RETRY_MS = 45_000;
 /** How many looks the operator waits while a more urgent problem says that Nyx is handling it. */
 const PATIENT_LOOKS = 10;
 
@@ -76,9 +78,10 @@ export class StatusOperator {
     cluster.say(`STEP on ${status.seenBy}: ${problem.summary} ${problem.cause ?? ''} -> ${text}`);
     const step: FollowedStep = { status, problem, text, atMs: cluster.queue.nowMs, request: null };
     const command = () => action && commandOf(cluster, this.#terminal, action);
+    const isLasting = () =>
+      this.#terminal.manager?.core.status().verdict.problems.some(({ summary }) => summary === problem.summary);
     const run = (): void => {
-      const remaining = this.#terminal.manager?.core.status().verdict.problems;
-      if (isCommandConditional(problem) && !remaining?.some(({ summary }) => summary === problem.summary)) return;
+      if (isCommandConditional(problem) && !isLasting()) return;
       const wanted = command();
       if (!wanted) return;
       step.request = cluster.ask(this.#terminal, wanted);
@@ -94,9 +97,19 @@ export class StatusOperator {
       if (action?.type === 'power-on') this.#shown.set(keyOf(problem), { looks: -5, isFollowed: false });
       return step;
     }
-    cluster.queue.after(0, () => {
-      for (const { task, nodes } of tasks) this.#perform(task, nodes, step);
-      if (!isAlternative) cluster.queue.after(tasks.some(({ task }) => task === 'power off') ? WALK_MS : 0, run);
+    const work = (chosen: typeof tasks): void => {
+      for (const { task, nodes } of chosen) this.#perform(task, nodes, step);
+    };
+    // An operator who prefers a recovery stands for one whose fence device has died with its host.
+    const { repairs = [], rest = [] } = Object.groupBy(tasks, ({ task }) =>
+      task === 'fence device' && isCommandConditional(problem) ? 'repairs' : 'rest',
+    );
+    const triesRepair = repairs.length > 0 && this.#means.faults !== undefined && !this.#means.prefersRecovery;
+    if (triesRepair) cluster.queue.after(0, () => work(repairs));
+    cluster.queue.after(triesRepair ? RETRY_MS : 0, () => {
+      if (triesRepair && !isLasting()) return;
+      work(rest);
+      if (!isAlternative) cluster.queue.after(rest.some(({ task }) => task === 'power off') ? WALK_MS : 0, run);
     });
     return step;
   }
