@@ -46,6 +46,18 @@ test('logs while the agent still runs, without secrets and control characters', 
     .toEqual(['info ********', 'info ********\ufffd<0>x', 'info ********', 'info ********']);
 });
 
+test.skipIf(!existsSync('/usr/lib/ocf/resource.d/heartbeat/Filesystem'))(
+  'logs all that a failed program of a built-in agent has printed',
+  async () => {
+    const real = fixture.agents({ ocfRoots: ['/usr/lib/ocf'], onAgentLog: ({ message }) => lines.push(message) });
+    const parameters = { device: fixture.path('none'), directory: fixture.path('to'), fstype: 'none', options: 'bind' };
+    const request = fixture.request('Filesystem', 'start', { agent: 'ocf:heartbeat:Filesystem', parameters });
+    const { exitReason } = await real.executor.execute(request);
+    expect(exitReason).toContain('mount: ');
+    expect(lines).toContainEqual(expect.stringMatching(/^dmesg\(1\) may have more information/));
+  },
+);
+
 test('omits every line of a private key', async () => {
   fixture.ocfAgent(
     'Keyed',

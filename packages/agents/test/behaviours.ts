@@ -370,6 +370,7 @@ const MOUNT_ROWS: readonly Behaviour[] = [
     parameters: { ...BIND, device: '$FIXTURE/nothing' },
     steps: FAILED_START,
     exitCodes: [1, 7, 0],
+    reason: /special device .*nothing does not exist/,
   }),
   mount('a disk that does not exist', {
     parameters: { device: '/dev/nothing', directory: '$FIXTURE/target', fstype: 'ext4' },

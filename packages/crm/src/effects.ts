@@ -201,7 +201,12 @@ export type InputBody =
    */
   | { readonly type: 'file-written'; readonly digest: string; readonly differs: boolean }
   | { readonly type: 'described'; readonly agents: Readonly<Record<string, AgentRecommendations | null>> }
-  | { readonly type: 'launch-checked'; readonly resource: string; readonly status: OperationStatus }
+  | {
+      readonly type: 'launch-checked';
+      readonly resource: string;
+      readonly status: OperationStatus;
+      readonly exitReason: string;
+    }
   /** The result of `test-launch`: why no process can be launched, or `null`. */
   | { readonly type: 'launch-tested'; readonly error: string | null }
   | { readonly type: 'exited-found'; readonly resources: readonly string[] }

@@ -188,9 +188,10 @@ describe.skipIf(!canMakeNodes || reason !== null)('a systemd unit as a resource'
     await host.must(`nyxctl stop worker
       touch /run/hold-gate
       systemd-run --no-block --unit=gate --service-type=oneshot sh -c 'while test -e /run/hold-gate; do sleep 0.05; done'
-      nyxctl resource set worker operations.start.timeout=1s --yes
+      nyxctl resource set worker operations.start.timeout=10s --yes
       nyxctl start worker || true`);
     await host.until(WORKER_FAILURES);
+    expect(await host.must('nyxctl events --json')).toContain('with worker.service in the state dead');
     await host.until('test -z "$(systemctl show --value --property=Job worker.service)"');
   });
 

@@ -14,6 +14,14 @@ Dec 18 18:42:44 ERROR: Configuration test failed`,
     "2026-12-18 18:12:03,123 ERROR: Ipmitool not found or not accessible\n\nPlease use '-h' for usage",
     'Ipmitool not found or not accessible',
   ],
+  [
+    'the error of mount, and not its hints',
+    `mount: /srv/pages: special device /srv/none does not exist.
+       dmesg(1) may have more information after failed mount system call.
+mount: (hint) your fstab has been modified, but systemd still uses
+       the old version; use 'systemctl daemon-reload' to reload.`,
+    'mount: /srv/pages: special device /srv/none does not exist.',
+  ],
   ['the first of several errors', 'error: no such volume\nerror: cannot mount', 'no such volume'],
   ['the last line if no line is marked as an error', 'trying\n  port 80 is taken  \n \n', 'port 80 is taken'],
   ['a traceback', 'Traceback (most recent call last):\n  File "x"\nKeyError: plug', 'KeyError: plug'],

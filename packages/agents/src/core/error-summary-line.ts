@@ -11,6 +11,8 @@ const CRITICAL = /\[(?:emerg|alert|crit)\]|\b(?:EMERG|ALERT|CRIT|CRITICAL|FATAL|
 const ERROR = /\[error\]|\b(?:ERROR|ERR)\b|(?:^|\s)(?:[Ee]rror|[Ff]atal):/;
 const NOTE = /(?:^|\s)\[?(?:INFO|DEBUG|NOTICE)\]?:/i;
 const USAGE = /^usage\b|\b(?:use|try|see|run)\b.*(?:\s|['"`])(?:-h|--help)\b/i;
+/** Matches the lines that `mount` prints after its error. */
+const HINT = /^dmesg\(1\) may have more information|^mount: \(hint\)|^the old version; use 'systemctl daemon-reload'/;
 /** Matches a shell's message about a command that was killed at the timeout. */
 const ENDED = /\b(?:Terminated|Killed)\b/;
 /** Matches a program's name or a heading whose message is empty. */
@@ -49,7 +51,7 @@ export function errorSummaryLine(text: string): string {
   const lines = text
     .split('\n')
     .map((line) => line.trim())
-    .filter((line) => line !== '' && !USAGE.test(line) && !ENDED.test(line) && !LABEL.test(line));
+    .filter((line) => line !== '' && ![USAGE, HINT, ENDED, LABEL].some((noise) => noise.test(line)));
   const line =
     lines.find((each) => CRITICAL.test(each)) ??
     lines.find((each) => ERROR.test(each)) ??

@@ -10,6 +10,7 @@ import { oneLine, printableOutput } from '../core/printable-text.ts';
 import { Unresponsive } from '../host/host-files.ts';
 import type { MountedDevices } from '../host/mounted-devices.ts';
 import { type OperationRun, type ResourceAgentClass, type RunOutcome, withoutRun } from './agent-class.ts';
+import type { AgentLog } from './agent-log.ts';
 import { verifyWithCgroup } from './cgroup-verification.ts';
 import { Interrupted } from './host-commands.ts';
 import { RecordNotWritten } from './operation-records.ts';
@@ -23,6 +24,7 @@ export function builtinClass(
   stateDirectory: string,
   parts: AgentClassParts,
   devices: MountedDevices,
+  log: AgentLog,
 ): ResourceAgentClass {
   const { clock } = parts.surroundings;
   const background: BackgroundPrograms = new Set();
@@ -30,7 +32,7 @@ export function builtinClass(
     const startedMs = clock.nowMs();
     const agent = BUILTIN_AGENTS.get(request.agent) ?? BUILTIN_REPLACEMENTS.get(request.agent);
     assert(agent !== undefined, 'only built-in agents are given to this class');
-    const programs = new RecordedPrograms(request, parts, background);
+    const programs = new RecordedPrograms(request, parts, background, log);
     const abort = new AbortController();
     let stopped: 'cancelled' | 'timed-out' | null = null;
     const stop = (kind: 'cancelled' | 'timed-out'): void => {

@@ -8,15 +8,17 @@
  */
 import { basename } from 'node:path';
 import { joinClauses, t } from '@nyx/foundation';
-import type { OperationRequest } from '../contract.ts';
+import { type OperationRequest, OUTPUT_TAIL_MAX } from '../contract.ts';
+import { errorSummaryLine } from '../core/error-summary-line.ts';
 import { directoryOf, exclusiveDeviceOf, FILESYSTEM_AGENT } from '../core/filesystem-parameters.ts';
 import { handOverParameters } from '../core/implementation.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
+import { printableTail } from '../core/printable-text.ts';
 import { busyDevice, deviceNumberOf } from '../host/host-files.ts';
 import { listKernelDirectory, readKernelLink } from '../host/kernel-files.ts';
 import { type Mount, mountPointOf, mounts } from '../host/mount-table.ts';
 import type { MountedDevices } from '../host/mounted-devices.ts';
-import type { OperationRun, ResourceAgentClass, RunOutcome } from './agent-class.ts';
+import { type OperationRun, type ResourceAgentClass, type RunOutcome, secretValues } from './agent-class.ts';
 import type { AgentProcessContext } from './agent-process.ts';
 import { describeHolders, type HeldMount } from './mount-holders.ts';
 import { inSteps, type OperationSteps } from './operation-steps.ts';
@@ -26,6 +28,15 @@ import { inSteps, type OperationSteps } from './operation-steps.ts';
  * the release.
  */
 const RELEASE_MS = 1000;
+
+/** The script's exit reason says only that the mount has failed. `mount`, or a helper such as `mount.nfs`, has said why. */
+function withMountError(request: OperationRequest, outcome: RunOutcome): RunOutcome {
+  const { exitCode, exitReason, stderr } = outcome;
+  const lines = printableTail(stderr, OUTPUT_TAIL_MAX, secretValues(request)).match(/^mount(\.\w+)?: .*/gm) ?? [];
+  const error = errorSummaryLine(lines.join('\n'));
+  if (exitCode === OCF_EXIT.success || exitReason.includes(error)) return outcome;
+  return { ...outcome, exitReason: joinClauses([exitReason, error]) };
+}
 
 /** Evidence that a file system is still in use although its agent reports it as stopped. */
 interface Remains {
@@ -110,12 +121,13 @@ export class MountVerifier implements ResourceAgentClass {
     if (agent !== FILESYSTEM_AGENT || directoryOf(parameters) === '') return this.#agent.run(request);
     if (action === 'stop')
       return checked(async (steps) => this.#withHolders(request, await this.#stop(request, steps)));
+    if (action === 'start') return checked(async (steps) => withMountError(request, await this.#start(request, steps)));
     if (exclusiveDeviceOf(parameters) === null) return this.#agent.run(request);
-    if (action === 'start') return checked((steps) => this.#start(request, steps));
     return action === 'monitor' ? checked((steps) => this.#monitor(request, steps)) : this.#agent.run(request);
   }
 
   async #start(request: OperationRequest, steps: OperationSteps): Promise<RunOutcome> {
+    if (exclusiveDeviceOf(request.parameters) === null) return steps.run(this.#agent);
     const directory = directoryOf(request.parameters);
     this.#devices.starting.add(directory);
     try {

@@ -9,6 +9,7 @@ import { errorSummaryLine } from '../core/error-summary-line.ts';
 import { printableTail } from '../core/printable-text.ts';
 import { secretValues } from './agent-class.ts';
 import { agentBaseEnvironment } from './agent-environment.ts';
+import type { AgentLog } from './agent-log.ts';
 import { type AgentProcess, startAgentProcess } from './agent-process.ts';
 import { HostCommands } from './host-commands.ts';
 import { OPERATION_MARKER, type RunRecord } from './operation-records.ts';
@@ -24,6 +25,7 @@ export class RecordedPrograms implements HostPrograms {
   readonly #request: OperationRequest;
   readonly #parts: AgentClassParts;
   readonly #background: BackgroundPrograms;
+  readonly #log: AgentLog;
   readonly #startedMs: number;
   #record: RunRecord | null = null;
   /**
@@ -33,7 +35,8 @@ export class RecordedPrograms implements HostPrograms {
   #running: HostCommands | null = null;
   #isCancelled = false;
 
-  constructor(request: OperationRequest, parts: AgentClassParts, background: BackgroundPrograms) {
+  constructor(request: OperationRequest, parts: AgentClassParts, background: BackgroundPrograms, log: AgentLog) {
+    this.#log = log;
     this.#request = request;
     this.#parts = parts;
     this.#background = background;
@@ -109,6 +112,12 @@ export class RecordedPrograms implements HostPrograms {
     if (this.#isCancelled) commands.cancel();
     const { exitCode, stdout, stderr } = await commands.call(file, ...args);
     this.#running = null;
+    // The exit reason has room for only one line.
+    if (exitCode !== 0) {
+      const reader = this.#log.reader(this.#request);
+      reader.add(stderr);
+      reader.end();
+    }
     const errorLine = errorSummaryLine(printableTail(stderr, OUTPUT_TAIL_MAX, secretValues(this.#request)));
     return { exitCode, stdout, errorLine };
   }

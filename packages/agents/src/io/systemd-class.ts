@@ -6,7 +6,7 @@
  * (`unit-drop-in.ts`). The unit's own cgroup serves as the resource's cgroup.
  */
 import { join } from 'node:path';
-import { errorMessage, parseAgentName, systemdUnit, t } from '@nyx/foundation';
+import { describeDuration, errorMessage, parseAgentName, printable, systemdUnit, t } from '@nyx/foundation';
 import type { OperationRequest } from '../contract.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { leftoverParts } from '../core/unit-graph.ts';
@@ -37,6 +37,7 @@ import { stopUnit } from './unit-stop.ts';
 
 /** The timeout for removing a unit's drop-in file, which happens in the background. */
 const RELEASE_TIMEOUT_MS = 60_000;
+const PHASE_TIMEOUT_MS = 2000;
 
 /** The resources' cgroups. For a unit, systemd creates the cgroup and Nyx adopts it. */
 export interface UnitGroups extends GroupProcesses {
@@ -144,7 +145,7 @@ export class SystemdClass implements ResourceAgentClass {
     await units.take(unit, before);
     // Reset the failed state, or systemd's start rate limit could block the start. The cluster counts failures itself.
     if (before.activeState === 'failed') await units.systemctl('reset-failed', '--', unit);
-    const { state, error } = await units.start(unit);
+    const { state, error } = await units.start(unit).catch((cause: unknown) => this.#rethrowWithPhase(request, cause));
     await this.#adopt(request, state);
     if (runs(state)) {
       // The start may have loaded further units that are parts of this one, or that order it after nyxd.
@@ -156,6 +157,24 @@ export class SystemdClass implements ResourceAgentClass {
       return error ?? startWithoutEffect(await units.systemdLog(unit));
     };
     return { exitCode: OCF_EXIT.genericError, exitReason: await reasonOf() };
+  }
+
+  /** Adds to a timeout what the unit is doing, such as `start-pre`. The stop that follows destroys that evidence. */
+  async #rethrowWithPhase({ agent, timeoutMs }: OperationRequest, error: unknown): Promise<never> {
+    if (!(error instanceof Interrupted) || error instanceof SystemdTimeout || error.end.kind !== 'timed-out')
+      throw error;
+    const unit = unitOf(agent);
+    const phase = await new HostCommands({ timeoutMs: PHASE_TIMEOUT_MS }, this.#surroundings)
+      .call('systemctl', 'show', '--value', '--property=SubState', '--', unit)
+      .then(
+        ({ stdout }) => printable(stdout),
+        () => '',
+      );
+    if (phase === '') throw error;
+    throw new SystemdTimeout(
+      error,
+      t`timed out after ${describeDuration(timeoutMs)}, with ${unit} in the state ${phase}`,
+    );
   }
 
   async #stop(request: OperationRequest, units: SystemdUnits): Promise<Answer> {

@@ -47,11 +47,11 @@ const PACKAGE_POLL_MS = 500;
 const LOG_LINES = 50;
 const LOG_CHARACTERS_MAX = 4096;
 
-/** Thrown if the timeout expired while systemd was not responding. */
+/** A timeout whose message says what systemd was doing. */
 export class SystemdTimeout extends Interrupted {
-  constructor({ end }: Interrupted, lastError: string) {
+  constructor({ end }: Interrupted, message: string) {
     super(end);
-    this.message = t`systemd did not answer before the timeout (${lastError}). Check it with: [[systemctl is-system-running]]`;
+    this.message = message;
   }
 }
 
@@ -83,7 +83,11 @@ export class SystemdUnits {
   async #attempt(args: readonly string[]): Promise<CommandOutput | null> {
     const output = await this.#commands.call('systemctl', ...args).catch((error: unknown) => {
       const isTimeout = error instanceof Interrupted && error.end.kind === 'timed-out';
-      throw isTimeout && this.#connectionError !== null ? new SystemdTimeout(error, this.#connectionError) : error;
+      if (!isTimeout || this.#connectionError === null) throw error;
+      throw new SystemdTimeout(
+        error,
+        t`systemd did not answer before the timeout (${this.#connectionError}). Check it with: [[systemctl is-system-running]]`,
+      );
     });
     const isAnswer = output.exitCode === 0 || isSystemdAnswer(new TextDecoder().decode(output.stderr));
     this.#connectionError = isAnswer ? null : errorLine(output.stderr);

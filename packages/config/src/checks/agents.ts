@@ -178,7 +178,7 @@ function checkInstalled(context: CheckContext, use: AgentUse, agents: KnownAgent
   const installed = use.kind === 'fence' ? agents.fenceAgents : agents.resourceAgents;
   const [name = use.agent, ...others] = listedAgents(use.agent);
   if ([name, ...others].some((each) => installed.includes(each))) return true;
-  const near = nearestWord(name, installed) ?? sameName(use.agent, installed);
+  const near = similarAgent(name, installed) ?? sameName(use.agent, installed);
   const command = agents.installCommands?.get(use.agent);
   context.problems.report(context.places.value([...use.path, 'agent']), {
     code: 'NYX_CONFIG_UNKNOWN_AGENT',
@@ -196,8 +196,15 @@ function checkInstalled(context: CheckContext, use: AgentUse, agents: KnownAgent
   return false;
 }
 
+const typeOf = (agent: string): string => agent.slice(agent.lastIndexOf(':') + 1).toLowerCase();
+
+/** The types must be similar too, or the class alone would make all short names resemble each other. */
+function similarAgent(agent: string, installed: readonly string[]): string | null {
+  const near = nearestWord(agent, installed);
+  return near !== null && nearestWord(typeOf(agent), [typeOf(near)]) !== null ? near : null;
+}
+
 /** Finds an installed agent of the same type in another class or from another provider. */
 function sameName(agent: string, installed: readonly string[]): string | null {
-  const type = agent.slice(agent.lastIndexOf(':') + 1).toLowerCase();
-  return installed.find((known) => known.slice(known.lastIndexOf(':') + 1).toLowerCase() === type) ?? null;
+  return installed.find((known) => typeOf(known) === typeOf(agent)) ?? null;
 }

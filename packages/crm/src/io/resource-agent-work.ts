@@ -141,7 +141,7 @@ export class ResourceAgentRunner {
 
   /** Runs a probe in place of the operation, only to see whether it reaches the agent. Its exit code is discarded. */
   async #checkLaunch(operation: OperationInFlight): Promise<void> {
-    const { status } = await this.#run(
+    const { status, exitReason } = await this.#run(
       {
         ...operation,
         operation: 'monitor',
@@ -153,7 +153,7 @@ export class ResourceAgentRunner {
       },
       { operationId: `${operation.operationId}-launch-check`, isLaunchCheck: true },
     );
-    this.#feed({ type: 'launch-checked', resource: operation.resource, status });
+    this.#feed({ type: 'launch-checked', resource: operation.resource, status, exitReason });
   }
 
   async #schedule(operation: OperationInFlight): Promise<void> {

@@ -1,5 +1,6 @@
 /**
- * Checks periodically whether this node can launch an agent again after a launch failure, and reports when it can.
+ * Checks periodically whether this node can launch an agent again after a launch failure, and reports when it can, or
+ * when the reason has changed.
  *
  * The DC cannot simply retry the operation: to retry a start, it would have to stop the resource on the node that has
  * taken over.
@@ -54,13 +55,15 @@ export class LaunchRetries {
     return true;
   }
 
-  takeCheck({ resource, status }: InputOf<'launch-checked'>, replica: Replica, effects: Effects): void {
+  takeCheck({ resource, status, exitReason }: InputOf<'launch-checked'>, replica: Replica, effects: Effects): void {
     this.#checking.delete(resource);
     const instance = findInstance(replica.state, resource, this.#self);
     const kind = this.#latest.get(resource)?.kind;
-    if (!replica.inSync || !instance?.launchFailure || !kind || isLaunchFailure(instance, kind, status)) return;
+    if (!replica.inSync || !instance?.launchFailure || !kind) return;
+    const failure = isLaunchFailure(instance, kind, status) ? exitReason : null;
+    if (failure === instance.launchFailure.reason) return;
     // A built-in monitor needs no process, so it passes on a host that can create none.
-    if (findNode(replica.state, this.#self)?.launchError) return;
-    effects.send.push({ type: 'launchable', resource });
+    if (failure === null && findNode(replica.state, this.#self)?.launchError) return;
+    effects.send.push({ type: 'launch-check', resource, failure });
   }
 }

@@ -66,7 +66,7 @@ import { applyDescribed } from './apply/instances/agent-metadata.ts';
 import { applyAttributes, applyDampened } from './apply/instances/attributes.ts';
 import { applyDispatch, applyEndingPrimaries, applySettled } from './apply/instances/dispatches.ts';
 import { applyFallback, INTERVENTIONS } from './apply/instances/fallbacks.ts';
-import { applyLaunchable } from './apply/instances/launch-failures.ts';
+import { applyLaunchCheck } from './apply/instances/launch-failures.ts';
 import { noteSent, probeAfterSenders, sendersIn } from './apply/instances/migrations.ts';
 import { applyReport, applyResult } from './apply/instances/results.ts';
 import { applyRetry } from './apply/instances/retries.ts';
@@ -197,7 +197,7 @@ const ADMISSION: { readonly [Type in OrderedBody['type']]: Rule<MessageOf<Type>>
   durable: always,
   'not-durable': always,
   'secret-unreadable': always,
-  launchable: always,
+  'launch-check': always,
   'device-checked': always,
   'device-tested': always,
   observed: always,
@@ -238,7 +238,7 @@ const HANDLERS: { readonly [Type in Handled]: Handler<MessageOf<Type>> } = {
     applyResult(context, body);
   },
   report: applyReport,
-  launchable: (context, body) => applyLaunchable(context, body.resource),
+  'launch-check': applyLaunchCheck,
   // A change of the versioned state is committed once every present member reports that it is on disk.
   command: applyCommand,
   bootstrap: applyBootstrap,

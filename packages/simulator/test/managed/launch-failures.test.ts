@@ -1,5 +1,5 @@
 /** Tests operations that never reach their agent, and the check of secrets before a configuration is committed. */
-import type { ClusterCommand } from '@nyx/crm/core';
+import { type ClusterCommand, reportingOf } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { document } from './documents.ts';
 import { Scene } from './scene.ts';
@@ -74,6 +74,22 @@ describe('a stop that does not reach its agent', () => {
     cluster.runUntil(() => cluster.placeOf('web') === 'node-2');
     expect(cluster.fenced).toEqual([]);
     expect(cluster.warnings('node-1')).not.toContain(WARNING);
+  });
+
+  it('has the reason of the latest check everywhere in the status, and one event for each reason', () => {
+    const cluster = Scene.started();
+    const host = cluster.host('node-1');
+    host.missingAgents.add('web');
+    host.unlaunchable.add('web');
+    cluster.ask('node-2', { type: 'stop', resource: 'web' });
+    cluster.runUntil(() => cluster.warnings('node-2').includes(WARNING));
+    host.missingAgents.clear();
+    cluster.runFor(20_000);
+    const status = JSON.stringify(cluster.core('node-2').status());
+    expect(status).toContain('no space is left in /run');
+    expect(status).not.toContain('no such agent');
+    const { journal } = reportingOf(cluster.core('node-2').state);
+    expect(journal.filter(({ kind }) => kind === 'launch-failed')).toHaveLength(2);
   });
 
   it('is given as the reason for a later group member that has already stopped, until the node is fenced', () => {

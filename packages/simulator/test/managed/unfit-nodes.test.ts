@@ -262,7 +262,7 @@ it('fences a node whose launch checks pass while its stop can never be launched'
   host.missingAgents.add('web');
   scene.crash('web');
   for (let second = 0; second < 30 && host.isPowered; second++) {
-    host.manager?.take({ type: 'launch-checked', resource: 'web', status: 'done' });
+    host.manager?.take({ type: 'launch-checked', resource: 'web', status: 'done', exitReason: '' });
     scene.runFor(1000);
   }
   expect(host.isPowered).toBe(false);

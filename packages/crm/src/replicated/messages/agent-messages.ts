@@ -23,8 +23,8 @@ export const SecretUnreadable = Type.Object({
   reason: Type.String(),
 });
 
-/** The sender can launch the resource's agent again, after a result with the status `not-launched`. */
-export const Launchable = Type.Object({ type: Type.Literal('launchable'), resource: Name });
+/** After a launch failure, the sender can launch the resource's agent again, or `failure` is a new reason why it cannot. */
+export const LaunchCheck = Type.Object({ type: Type.Literal('launch-check'), resource: Name, failure: TextOrNull });
 
 /** One action from an agent's metadata. Durations are in milliseconds. */
 const AdvertisedOperation = ReadonlyFields({

@@ -25,7 +25,7 @@ import {
   Texts,
 } from '../../schema-parts.ts';
 import { AccessSummary, CredentialUses } from './access-summary.ts';
-import { Described, Launchable, PacemakerHandler, ReplicatedCopy, SecretUnreadable } from './agent-messages.ts';
+import { Described, LaunchCheck, PacemakerHandler, ReplicatedCopy, SecretUnreadable } from './agent-messages.ts';
 import { AlertsDelivered, IncidentUpdate, ProbeDetails, Probed, Problems } from './alert-messages.ts';
 import {
   Contact,
@@ -566,7 +566,7 @@ export const MESSAGE_SCHEMAS = {
   dispatch: Dispatch,
   result: Result,
   report: Report,
-  launchable: Launchable,
+  'launch-check': LaunchCheck,
   fencing: Fencing,
   'holder-seen': HolderSeen,
   contact: Contact,

@@ -36,11 +36,8 @@ export function runResourceAgent(work: ResourceAgentWork, { host, agents, manage
       return agents.cancelAllRecurring();
     case 'check-launch': {
       const { operation } = work;
-      return answer({
-        type: 'launch-checked',
-        resource: operation.resource,
-        status: host.launchError(operation)?.status ?? 'done',
-      });
+      const { status = 'done', exitReason = '' } = host.launchError(operation) ?? {};
+      return answer({ type: 'launch-checked', resource: operation.resource, status, exitReason });
     }
     case 'test-launch':
       return answer({ type: 'launch-tested', error: host.canLaunch ? null : 'no space is left in /run' });

@@ -9,7 +9,7 @@
  */
 
 import { judgeResult } from '@nyx/scheduler/replay';
-import type { Result } from '../../messages/messages.ts';
+import type { MessageOf, Result } from '../../messages/messages.ts';
 import { writeTrigger } from '../../reporting/record.ts';
 import { isDiscoveryDisabled } from '../../rules/discovery.ts';
 import { launchFailureEvent } from '../../rules/launch-reports.ts';
@@ -45,7 +45,7 @@ export function recordLaunchFailure(
   operation: OperationInFlight | null,
   reason: string,
 ): void {
-  const { state, configuration, writer } = context;
+  const { state } = context;
   const { resource, node } = instance;
   const isNew = instance.launchFailure === null;
   const kind = operation?.kind ?? 'monitor';
@@ -58,22 +58,36 @@ export function recordLaunchFailure(
     cancelMonitor(context, { resource, node, operation: record.operation, intervalMs: record.intervalMs });
   }
   instance.launchFailure = { reason, probe: kind === 'probe' ? operation : null };
-  if (!isNew || (configuration && isDiscoveryDisabled(state, configuration, resource, node) && kind === 'probe'))
-    return;
+  if (isNew) announceLaunchFailure(context, instance, kind);
+}
+
+/** The next plan also renews the reasons of the blocked resources, which quote the failure. */
+function announceLaunchFailure(
+  { state, configuration, writer }: ApplyContext,
+  instance: Instance,
+  kind: OperationInFlight['kind'],
+): void {
+  const { resource, node, launchFailure } = instance;
+  if (configuration && isDiscoveryDisabled(state, configuration, resource, node) && kind === 'probe') return;
   unsettle(state);
   writeTrigger(state, writer, () => ({
     ...launchFailureEvent(instance),
     node,
     resource,
     cause: 'result',
-    data: { operation: kind, reason },
+    data: { operation: kind, reason: launchFailure?.reason ?? '' },
   }));
 }
 
-/** The sender can launch the resource's agent again, so the next plan can include the operations that were withheld. */
-export function applyLaunchable({ state, writer, sender: node }: ApplyContext, resource: string): void {
+/** Replaces the reason of a launch failure, or ends it, so that the next plan can include the operations that were withheld. */
+export function applyLaunchCheck(context: ApplyContext, { resource, failure }: MessageOf<'launch-check'>): void {
+  const { state, writer, sender: node } = context;
   const instance = findInstance(state, resource, node);
-  if (!instance?.launchFailure) return;
+  if (!instance?.launchFailure || instance.launchFailure.reason === failure) return;
+  if (failure !== null) {
+    instance.launchFailure = { ...instance.launchFailure, reason: failure };
+    return announceLaunchFailure(context, instance, instance.launchFailure.probe ? 'probe' : 'monitor');
+  }
   instance.launchFailure = null;
   const parameters = { resource, node };
   unsettle(state);
