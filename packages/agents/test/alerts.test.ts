@@ -78,6 +78,8 @@ test.each([
   ['a new block', 'a\n\n---\n# b', 'a --- `#` b'],
   ['emphasis and emojis', '**a** _b_ ocf:heartbeat:nginx', '`**a**` `_b_` `ocf:heartbeat:nginx`'],
   ['an address before a colon', 'Probe of http://a/: refused.', 'Probe of `http://a/`: refused.'],
+  ['colons in an error', 'system library::No such file:open', 'system library::No such file:open'],
+  ['emoticons and schemes', ':) a::smile:b tel:110', '`:)` `a::smile:b` `tel:110`'],
   ['a plain command', 'Run: nyxctl cleanup res_ip --node=a', 'Run: nyxctl cleanup res_ip --node=a'],
   ['a command with markup', 'systemctl stop pg@15 && ls /a/*', 'systemctl stop `pg@15` `&&` ls `/a/*`'],
 ])('Mattermost gets %s as literal text', async (_, text, markdown) => {

@@ -207,9 +207,27 @@ export class ScriptedCluster implements ClusterService, Doctor {
     const { version } = this.configurationDocument();
     const { check, consequences } = this;
     if (!check.valid)
-      return { changed: null, version, check, refusal: null, consequences: null, validated: null, unvalidated: null };
+      return {
+        changed: null,
+        version,
+        check,
+        refusal: null,
+        consequences: null,
+        restartKeys: [],
+        validated: null,
+        unvalidated: null,
+      };
     if (base === undefined || base >= version)
-      return { changed: true, version, check, refusal: null, consequences, validated: null, unvalidated: null };
+      return {
+        changed: true,
+        version,
+        check,
+        refusal: null,
+        consequences,
+        restartKeys: [],
+        validated: null,
+        unvalidated: null,
+      };
     const { code, message, remedy } = new NyxError(
       'NYX_CLUSTER_OVERTAKEN',
       `the document was made from version ${base}`,
@@ -220,6 +238,7 @@ export class ScriptedCluster implements ClusterService, Doctor {
       check,
       refusal: { code, message, remedy },
       consequences: null,
+      restartKeys: [],
       validated: null,
       unvalidated: null,
     };
@@ -242,6 +261,7 @@ export class ScriptedCluster implements ClusterService, Doctor {
           check,
           refusal: null,
           consequences: this.consequences,
+          restartKeys: [],
           validated: null,
           unvalidated: null,
         }),

@@ -104,7 +104,7 @@ export { consoleUrlOf, isListenAddress, listenAddresses } from './model/listen-a
 export { forbidsMigration, mayMigrate } from './model/live-migration.ts';
 export { changedNodeIds, keepsLinks, type LocalPart, localDifferences, mayFollow } from './model/local-differences.ts';
 export { type LocalSettings, settingsOfNode } from './model/local-settings.ts';
-export { isExcludedFrom, isNeverProbedOn, locationsOf } from './model/node-exclusion.ts';
+export { bansOn, isExcludedFrom, isNeverProbedOn, locationsOf } from './model/node-exclusion.ts';
 export { type Replacements, replacementsBetween } from './model/replacements.ts';
 export type { ReplicatedDisk } from './model/replicated-disks.ts';
 export {

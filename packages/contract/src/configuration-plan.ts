@@ -56,6 +56,9 @@ export const ConfigurationPlan = Named('ConfigurationPlan', {
   consequences: Nullable(CommandPlan, {
     description: 'The predicted effects of applying the configuration; null if it is invalid or would be refused.',
   }),
+  restartKeys: Type.Array(Type.String(), {
+    description: 'The changed keys that take effect only when `nyxd` has been restarted on each node.',
+  }),
   validated: Nullable(
     Type.Array(Type.String(), {
       description: 'Only after a validation by agents: the resources whose agents accepted or rejected the parameters.',
@@ -71,6 +74,7 @@ export interface ConfigurationPlan {
   readonly check: ConfigurationCheck;
   readonly refusal: Static<typeof Refused> | null;
   readonly consequences: Consequences | null;
+  readonly restartKeys: readonly string[];
   readonly validated: readonly string[] | null;
   readonly unvalidated: readonly string[] | null;
 }

@@ -250,6 +250,14 @@ describe('a removal', () => {
   });
 });
 
+it('a file that was deleted by hand is missing until the next set', async () => {
+  rmSync(fixture.pathOf('b', 'secrets', 'bmc'));
+  await fixture.on('b').check();
+  expect(fixture.problems('b')).toEqual([expect.stringMatching(/bmc is missing on b.*nyxctl secret set bmc/)]);
+  await change('a', 'first');
+  await expectEverywhere('first');
+});
+
 describe('a file that was written by hand', () => {
   it('is used on its node alone, with a warning, until the next set', async () => {
     fixture.writeByHand('b', 'edited');

@@ -37,7 +37,7 @@ function colourOf({ kind, data }: AlertPayload): string {
 }
 
 /** Matches a word that could be part of a mention, a link, an emoji, a formula or other Markdown. */
-const MARKUP = /[@[\]<>|*~\\&#$]|:.|\b_|_\b|www\d*\./i;
+const MARKUP = /[@[\]<>|*~\\&#$]|:[\w+-]+:|(?<![\w:]):.|:\/|^(?:mailto|tel):|\b_|_\b|www\d*\./i;
 
 /**
  * Returns Markdown that displays the text, which may quote an agent or a user. Words with markup become code spans: a

@@ -117,17 +117,25 @@ function withFailoverOutlook(answer: WhyAnswer, { takeoverGaps, resources }: Sta
 function withClientView(answer: WhyAnswer, { services, resources }: StatusView): WhyAnswer {
   const service = services.find(({ id, resources: own }) => id === answer.resource || own.includes(answer.resource));
   if (service?.state !== 'down' || service.cause === null || answer.actions.length > 0) return answer;
-  if (
-    resources.some(({ id, state }) => service.resources.includes(id) && state !== 'started' && state !== 'maintenance')
-  )
-    return answer;
+  const members = resources.filter(({ id }) => service.resources.includes(id));
+  if (members.some(({ state }) => state !== 'started' && state !== 'maintenance')) return answer;
   return {
     ...answer,
-    sentence: t`${service.id} is down for its clients, although its resources are running`,
+    sentence: describeUnanswered(service.id, members),
     reasons: [service.cause, service.nextStep?.text].flatMap((sentence) => (sentence ? { sentence, depth: 0 } : [])),
     suggestion: null,
     decidedByScore: false,
   };
+}
+
+/** In maintenance mode, Nyx knows only where a resource was when the monitors stopped. */
+function describeUnanswered(service: string, members: StatusView['resources']): string {
+  const unmonitored = members.filter(({ state }) => state === 'maintenance');
+  if (unmonitored.length === 0) return t`${service} is down for its clients, although its resources are running`;
+  const stopped = unmonitored.filter(({ node }) => node === null).map(({ id }) => id);
+  return stopped.length > 0
+    ? t`${service} is down for its clients, and Nyx last saw ${listed(stopped)} stopped`
+    : t`${service} is down for its clients, and Nyx does not monitor its resources in maintenance mode`;
 }
 
 type Placement = WhatIfAnswer['placements'][number];

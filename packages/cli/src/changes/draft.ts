@@ -75,7 +75,7 @@ export const exitCodeOfPlan = ({ consequences }: ConfigurationPlan): ExitCode =>
   consequences === null ? EXIT.refused : EXIT.done;
 
 function printPlan({ terminal }: CommandContext, plan: ConfigurationPlan, showsActions = false): ExitCode {
-  const { check, refusal, consequences, validated, unvalidated } = plan;
+  const { check, refusal, consequences, restartKeys, validated, unvalidated } = plan;
   for (const problem of check.problems) terminal.note(`${problem.rendered}\n`);
   if (validated) terminal.print(`Checked with validate-all on this node: ${listedInFull(validated) || 'no resource'}.`);
   if (unvalidated?.length) terminal.print(`No result from validate-all: ${listedInFull(unvalidated)}.`);
@@ -83,6 +83,10 @@ function printPlan({ terminal }: CommandContext, plan: ConfigurationPlan, showsA
   else if (consequences !== null) {
     for (const line of consequenceLines(consequences, terminal, showsActions)) terminal.print(line);
   }
+  if (restartKeys.length > 0)
+    terminal.print(
+      `The change of ${listedInFull(restartKeys)} needs a restart of nyxd on each node. The status will show the steps.`,
+    );
   if (refusal !== null) {
     terminal.note(`${terminal.noteStyles.bad('The change would be refused:')} ${refusal.message}`);
     terminal.note(`  ${refusal.remedy}`);

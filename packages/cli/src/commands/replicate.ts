@@ -12,11 +12,11 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { type DocumentEdit, editDocument, placedPrimitives, readConfiguration, replicatedDisks } from '@nyx/config';
 import type { StatusView } from '@nyx/contract';
-import { assert, marked, NyxError, withoutDrbdSecret } from '@nyx/foundation';
+import { assert, marked, NyxError, shellWord, withoutDrbdSecret } from '@nyx/foundation';
 import { createDirectories, replaceFile } from '@nyx/foundation/files';
 import { UsageError } from '../arguments/usage-error.ts';
 import { DRAFT_OPTIONS, submitDraft } from '../changes/draft.ts';
-import type { Command } from '../command.ts';
+import type { Command, GivenOptions } from '../command.ts';
 import { isPeerBetter } from '../drbd/initializing-node.ts';
 import { type DiskHost, prepareReplica } from '../drbd/replicated-disk.ts';
 import { replicationSecret } from '../drbd/replication-secret.ts';
@@ -212,6 +212,16 @@ function byHostName(addresses: Readonly<Record<string, string>>, self: string): 
   );
 }
 
+/** Omits `--overwrite`, because the operator has agreed only to the loss of this host's data. */
+export const commandForPeer = (directory: string, options: Pick<GivenOptions, 'value'>): string =>
+  [
+    `nyxctl replicate DISK ${shellWord(directory)}`,
+    ...['name', 'for', 'link'].flatMap((option) => {
+      const value = options.value(option);
+      return value === null ? [] : `--${option} ${shellWord(value)}`;
+    }),
+  ].join(' ');
+
 export const replicate: Command = {
   argumentsUsage: 'DISK DIRECTORY',
   options: {
@@ -281,7 +291,7 @@ export const replicate: Command = {
       terminal.print(
         isInUse
           ? `${name} is already in the configuration.`
-          : marked`Next, on ${other}, with the same options: [[nyxctl replicate DISK ${directory}]]`,
+          : marked`Next, on ${other}: [[${commandForPeer(directory, options)}]]`,
       );
       if (replica.awaitsStart)
         terminal.print(marked`Next, end any standby of ${seenBy}, and run: [[nyxctl cleanup ${resource}]]`);

@@ -20,6 +20,12 @@ export const locationsOf = ({ constraints }: ClusterConfiguration, placed: Place
 export const isBan = ({ role, score, scoreAttribute }: ReturnType<typeof locationsOf>[number]): boolean =>
   role === null && scoreAttribute === null && score <= -SCORE_INFINITY;
 
+/** Returns the locations that ban the resource from the node at all times. */
+export const bansOn = (configuration: ClusterConfiguration, placed: PlacedPrimitive, node: string) =>
+  locationsOf(configuration, placed).filter(
+    (location) => isBan(location) && includesNode(configuration, location.nodes, node, []) === true,
+  );
+
 /**
  * Returns the resources whose software the node does not need: those that a location keeps off it, and those that must
  * run with one of these. An attribute that is configured only for other nodes counts as unset on this one. An agent

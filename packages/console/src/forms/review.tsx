@@ -65,7 +65,7 @@ export function PlanView({
   readonly hasWarnings?: boolean;
 }) {
   const t = texts();
-  const { check, refusal, consequences } = plan;
+  const { check, refusal, consequences, restartKeys } = plan;
   if (refusal) return <ProblemText problem={refusal} />;
   if (consequences && plan.changed === false) return <p>{t.configuration.noChange}</p>;
   return (
@@ -74,6 +74,7 @@ export function PlanView({
         <ProblemText key={each.rendered} problem={{ ...each, message: formTexts().atLine(each.line, each.message) }} />
       ))}
       {consequences && <PlanEffects {...consequences} />}
+      {restartKeys.length > 0 ? <p>{formTexts().needsRestart(restartKeys.join(', '))}</p> : null}
     </>
   );
 }

@@ -16,6 +16,8 @@ export const englishForms = {
   types: { integer: 'whole number', duration: 'duration, such as 30s' },
   fallback: (value: string) => `Default: ${value}`,
   allowed: (values: string) => `Allowed: ${values}`,
+  needsRestart: (keys: string) =>
+    `The change of ${keys} needs a restart of nyxd on each node. The status will show the steps.`,
   atLine: (line: number, message: string) => `Line ${line}: ${message}`,
   choose: 'Select…',
   notSet: 'Not set',

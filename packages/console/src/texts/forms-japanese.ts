@@ -18,6 +18,7 @@ export const japaneseForms: FormWording = {
   types: { integer: '整数', duration: '時間（例: 30s）' },
   fallback: (value) => `デフォルト: ${value}`,
   allowed: (values) => `指定できる値: ${values}`,
+  needsRestart: (keys) => `${keys} の変更には、各ノードで nyxd の再起動が必要です。手順はステータスに表示されます。`,
   atLine: (line, message) => `${line} 行目: ${message}`,
   choose: '選択してください',
   notSet: '未設定',

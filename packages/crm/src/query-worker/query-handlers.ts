@@ -8,6 +8,7 @@ import {
   agentsNamed,
   checkDocument,
   type KnownAgents,
+  localDifferences,
   mayFollow,
   readValue,
   secretsNamed,
@@ -72,16 +73,24 @@ function planOf(basis: DryRunBasis, change: ConfigurationChange, check: Configur
     check,
     refusal: null,
     consequences: null,
+    restartKeys: [],
     validated: null,
     unvalidated: null,
   };
   if (!check.valid) return answer;
   const requester = { by: basis.sender, reason: '' };
   const command = { type: 'configure', ...change } as const;
+  // The dry run changes the state of `basis`.
+  const restartKeys = restartKeysOf(basis, change.document);
   const { refusal, consequences, changed } = dryRunCommand(basis, queryEnvironment(), command, requester);
-  if (refusal === null) return { ...answer, changed, consequences };
+  if (refusal === null) return { ...answer, changed, consequences, restartKeys };
   const { code, message, remedy } = new NyxError(refusal.code, refusal.message, refusal);
   return { ...answer, refusal: { code, message, remedy } };
+}
+
+function restartKeysOf({ state }: DryRunBasis, document: string): readonly string[] {
+  const [before, after] = [readDocument(state.committed.document, ''), readDocument(document, '')];
+  return before.ok && after.ok ? localDifferences(before.configuration, after.configuration).restart : [];
 }
 
 /** Returns the primitives that `document` adds or changes on this node, or `null` if it removes the node. */

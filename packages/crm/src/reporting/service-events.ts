@@ -82,7 +82,7 @@ export function describeOutageCause(cause: OutageCause, count: number): string {
       return joinSentences([
         cause.isUnmonitored
           ? t`The client probe fails on every node, and maintenance mode prevents a recovery.`
-          : t`The resources are running on ${cause.node}, but the client probe fails on every node.`,
+          : t`The service was started on ${cause.node}, but the client probe fails on every node.`,
         cause.failure && renderPhrase(cause.failure),
       ]);
     // These sentences do not say where the resources ran, because some may only depend on a resource of that node.
@@ -100,7 +100,7 @@ export function describeOutageCause(cause: OutageCause, count: number): string {
       return t`${cause.resource} is down until a restart or package upgrade on ${cause.node} has finished.`;
     case 'no-node': {
       const nodes = listed(cause.nodes.map(describeUnavailable));
-      return count === 1 ? t`No node can run it: ${nodes}.` : t`No node can run them: ${nodes}.`;
+      return count === 1 ? t`No node can run it: ${nodes}.` : t`No node can run the resources: ${nodes}.`;
     }
     case 'stopped':
       return joinSentences([describeLastNode(cause, count === 1), ...describeProspect(cause, count === 1)]);
@@ -121,11 +121,14 @@ function describeFailedOperation({
 
 type StopCause = Extract<OutageCause, { type: 'stopped' }>;
 
+/** An alert names only the service and not its parts, so a plural pronoun would have nothing to refer to. */
 function describeLastNode({ lastNode: node, lastNodeState: state }: StopCause, isOne: boolean): string {
-  if (node === null) return isOne ? t`It has never been started.` : t`They have never been started.`;
-  if (state === null) return isOne ? t`It was running on ${node}.` : t`They were running on ${node}.`;
+  if (node === null) return isOne ? t`It has never been started.` : t`The resources have never been started.`;
+  if (state === null) return isOne ? t`It was running on ${node}.` : t`The resources were running on ${node}.`;
   const obstacle = describeUnavailable({ node, state });
-  return isOne ? t`It was running on ${node}, but ${obstacle}.` : t`They were running on ${node}, but ${obstacle}.`;
+  return isOne
+    ? t`It was running on ${node}, but ${obstacle}.`
+    : t`The resources were running on ${node}, but ${obstacle}.`;
 }
 
 function describeProspect({ startingOn, blockedBy }: StopCause, isOne: boolean): readonly string[] {
@@ -228,13 +231,15 @@ export const SERVICE_EVENTS = {
     ]),
   ),
   // A partition that was merged has passed on only the subjects of its alerts, without their summaries.
+  // `remaining` is empty if the open problems are too new to be named.
   'problem-resolved': event<{ subjects: Names; summaries: readonly Phrase[]; remaining: Phrase | null }>(
     'problem-resolved',
     ({ summaries, remaining }) =>
       joinSentences([
         summaries.length === 0 ? t`Resolved: the problem that a partitioned node reported.` : null,
         ...summaries.slice(0, PROBLEMS_MAX).map((summary) => t`Resolved: ${renderPhrase(summary)}`),
-        remaining === null ? t`No problem is open.` : t`Still open: ${renderPhrase(remaining)}`,
+        remaining === null ? t`No problem is open.` : null,
+        remaining ? t`Still open: ${renderPhrase(remaining)}` : null,
       ]),
   ),
 };

@@ -363,10 +363,13 @@ const drbdUserWarnings = ({ configuration }: StatusInput): Warning[] =>
   );
 
 /** A node that can launch no agent at all has one warning as an unfit node. */
-const launchWarnings = ({ state, configuration }: StatusInput): Warning[] =>
+const launchWarnings = ({ state, configuration }: StatusInput): DetailedWarning[] =>
   (configuration ? reportedLaunchFailures(state, configuration) : [])
     .filter(({ node }) => !findNode(state, node)?.launchError)
-    .map((instance) => warning('NYX_CLUSTER_LAUNCH_FAILED', describeLaunchFailure(instance)));
+    .map((instance) => ({
+      ...warning('NYX_CLUSTER_LAUNCH_FAILED', describeLaunchFailure(instance)),
+      problem: { identity: [instance.resource, instance.node, instance.state, instance.launchFailure?.reason] },
+    }));
 
 const banWarnings = ({ state }: StatusInput): DetailedWarning[] =>
   bansIn(state.agentAttributes).map(({ node, resource }) => {

@@ -63,6 +63,7 @@ describe('the query worker', () => {
       refusal: null,
       consequences: { changes: [], blocked: [] },
     });
+    expect(await plan(`${document()}ring-port: 300\n`)).toMatchObject({ restartKeys: ['ring-port'] });
     expect(state.committed.version).toBe(version);
     expect(await plan('colour: blue')).toMatchObject({ check: { valid: false }, refusal: null, consequences: null });
   });

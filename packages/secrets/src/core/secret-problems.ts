@@ -8,7 +8,7 @@ export function secretProblems(
   node: string,
   own: SecretEntry,
   online: readonly SecretEntry[],
-  isUsed: boolean,
+  { isUsed, hasFile }: { readonly isUsed: boolean; readonly hasFile: boolean },
 ): NodeProblem[] {
   const { name, version, isRemoved, state } = own;
   if (version === '') return [];
@@ -30,8 +30,15 @@ export function secretProblems(
   if (isRemoved)
     return isUsed && state !== 'manual' ? problem([], t`the secret ${name} was removed, but is still in use`) : [];
   if (state === 'current') return [];
+  if (state === 'manual' && hasFile)
+    return problem([node], t`the file of the secret ${name} was changed or restored by hand on ${node}`);
+  // The verdict merges these by their subject, together with the failures that they cause.
   if (state === 'manual')
-    return problem([node], t`the file of the secret ${name} was changed, restored or deleted by hand on ${node}`);
+    return problem([node], t`the secret ${name} is missing on ${node}`).map((each) => ({
+      ...each,
+      code: 'NYX_HOST_SECRET_MISSING',
+      subject: name,
+    }));
   return problem(
     [node],
     t`the current value of the secret ${name} is missing on ${node}, so agents there get an older value or none`,

@@ -108,6 +108,11 @@ export class SecretStore {
     return [...new Set([...this.#known.keys(), ...this.#modified.keys()])].sort().map((name) => this.entry(name));
   }
 
+  /** Whether the secret had a file at the last look. */
+  hasFile(name: string): boolean {
+    return this.#modified.has(name);
+  }
+
   /** Returns the names of the files that had this exposure at the last look. */
   namesWith(exposure: FileAccess): string[] {
     return [...this.#modified.keys()].filter((name) => this.#exposures.get(name) === exposure).sort();

@@ -155,7 +155,12 @@ export class SharedSecrets implements Secrets {
     const used = new Set(own.some(({ isRemoved }) => isRemoved) ? uses()?.map(({ secret }) => secret) : []);
     if (!self) return onProblems([]);
     onProblems([
-      ...own.flatMap((entry) => secretProblems(self.name, entry, online, used.has(entry.name))),
+      ...own.flatMap((entry) =>
+        secretProblems(self.name, entry, online, {
+          isUsed: used.has(entry.name),
+          hasFile: this.#store.hasFile(entry.name),
+        }),
+      ),
       ...exposureProblems(self.name, directory, (exposure) => this.#store.namesWith(exposure)),
     ]);
   }

@@ -133,6 +133,8 @@ describe('a service that answers', () => {
     const { verdict, services } = status();
     expect(services).toMatchObject([{ state: expect.stringMatching(/degraded|no-redundancy/), takeoverNode: null }]);
     expect(verdict.problems[0]?.cause).toContain('notice failed to start');
+    // The response may be that of another server, and no maintenance mode is involved.
+    expect(`${verdict.headline} ${verdict.problems[0]?.nextStep?.text}`).not.toMatch(/is running|resumes control/);
     expect(scene.alerts.at(-1)).toContain('nyxctl cleanup notice');
     expect(outages().filter(({ ongoing, outage }) => ongoing && outage?.endedAt === null)).toEqual([]);
   });

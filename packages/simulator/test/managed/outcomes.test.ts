@@ -50,6 +50,21 @@ describe('the outcome of a command', () => {
     });
   });
 
+  it('reports no move for a start that fails after maintenance mode has begun', () => {
+    let isBroken = false;
+    const cluster = Scene.started({
+      document: withMore(),
+      agent: ({ resource, operation }) =>
+        isBroken && resource === 'web' && operation === 'start' ? { exitCode: 1, durationMs: 5000 } : null,
+    });
+    outcomeOf(cluster, { type: 'stop', resource: 'web' });
+    isBroken = true;
+    cluster.ask('node-2', { type: 'start', resource: 'web' });
+    cluster.runFor(1000);
+    const outcome = outcomeOf(cluster, { type: 'maintenance', begins: true, nodes: [], resources: [] });
+    expect(outcome).toMatchObject({ moved: [], incidents: [{ resource: 'web' }] });
+  });
+
   it('reports no move when a promotable clone becomes a plain clone', () => {
     const promotable = withMore(
       [CACHE.replace('clone:', 'promotable:')],

@@ -4,12 +4,13 @@ import type { HealthProblem } from '@nyx/contract';
 import { kindOfProblem } from '@nyx/contract/problem-kinds';
 import { inParagraphs, joinSentences, t } from '@nyx/foundation';
 import type { ServiceHealth } from '../../health/services.ts';
+import { isOnline } from '../../replicated/machines/node-machine.ts';
 import type { IncidentUpdate, ServiceIncident } from '../../replicated/messages/alert-messages.ts';
 import { findEntry } from '../../replicated/reporting/journal.ts';
 import { type ClusterState, findNode } from '../../replicated/state/cluster-state.ts';
 import { isAlerted } from '../../replicated/state/incidents.ts';
 import { isoTime } from '../../replicated/state/writer.ts';
-import { messageOf } from '../../reporting/catalog.ts';
+import { messageOf, type StoredEntry } from '../../reporting/catalog.ts';
 import type { OutageCause, OutagePeriod } from '../../reporting/service-events.ts';
 import { outagesUpTo } from './incidents.ts';
 
@@ -46,6 +47,18 @@ function describeProblem(problem: HealthProblem): string {
 const causeEventOf = (state: ClusterState, incidents: readonly ServiceIncident[]) =>
   findEntry(state, incidents.find(({ causeSeq }) => causeSeq !== null)?.causeSeq ?? null);
 
+/** A promotion claim that stops a service has followed the failure of a disk, which has no event of its own. */
+function describeCause({ nodes }: ClusterState, cause: StoredEntry): string {
+  const losses = nodes
+    .filter(isOnline)
+    .flatMap(({ name: node, replicas }) =>
+      replicas
+        .filter(({ disk }) => disk === 'Failed' || disk === 'Diskless')
+        .map(({ name }) => t`${node} has lost the backing disk of ${name} and has no local copy of the data`),
+    );
+  return (cause.code === 'promotion-claimed' && losses[0]) || messageOf(cause);
+}
+
 /** Describes an outage that no other event explains yet. */
 export const beganEntry = ({ subject, node }: ServiceIncident, cause: OutageCause): Entry => ({
   event: { code: 'outage-began', parameters: { services: [subject], cause } },
@@ -77,7 +90,7 @@ export function downEntry(
   const parameters = {
     services,
     uncertain,
-    cause: cause && !(problem && isRepeated) ? messageOf(cause) : null,
+    cause: cause && !(problem && isRepeated) ? describeCause(state, cause) : null,
     situation,
   };
   return {
@@ -110,7 +123,7 @@ export function backEntry(state: ClusterState, outages: readonly EndedOutage[], 
   const cause = causeEventOf(state, outages);
   const from = outages[0]?.node ?? null;
   const explanation = {
-    ...(cause && { cause: messageOf(cause) }),
+    ...(cause && { cause: describeCause(state, cause) }),
     ...(!cause && !times.isEstimated && { cause: t`the client probe got no response, although no resource failed` }),
     ...(from !== null && findNode(state, from)?.condition === 'fenced' && { fenced: from }),
   };
@@ -159,14 +172,21 @@ export function problemEntry(incidents: readonly ServiceIncident[], problems: re
   };
 }
 
-/** `remaining` is the most urgent problem that is open now, so the event is not dated back to the recovery. */
-export const resolvedEntry = (incidents: readonly ServiceIncident[], remaining: HealthProblem | undefined): Entry => ({
+/**
+ * `remaining` are the problems that are open now, so the event is not dated back to the recovery. It does not name one that
+ * `isNew`: that one gets its own alert if it lasts, and no correction would follow if it did not.
+ */
+export const resolvedEntry = (
+  incidents: readonly ServiceIncident[],
+  remaining: readonly HealthProblem[],
+  isNew: (problem: HealthProblem) => boolean,
+): Entry => ({
   event: {
     code: 'problem-resolved',
     parameters: {
       subjects: subjectsOf(incidents),
       summaries: [...new Set(incidents.flatMap(({ summary }) => summary ?? []))],
-      remaining: remaining?.summary ?? null,
+      remaining: remaining.length === 0 ? null : (remaining.find((problem) => !isNew(problem))?.summary ?? ''),
     },
   },
   node: incidents[0]?.node ?? null,

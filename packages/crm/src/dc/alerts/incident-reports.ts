@@ -73,8 +73,11 @@ export function reportsOf(view: MeasuringView, review: IncidentReview, facts: Fa
   for (const incident of found) noteAsked(incident, alertable.get(incident.subject));
   if (found.length > 0) entries.push(problemEntry(found, named));
   const resolved = review.recoveriesToReport.filter((each) => !isOfService(each));
-  const remaining = problems?.find(({ acknowledgment, nextStep }) => acknowledgment === null && nextStep !== null);
-  if (resolved.length > 0) entries.push(resolvedEntry(resolved, remaining));
+  const remaining = (problems ?? []).filter(({ acknowledgment, nextStep }) => acknowledgment === null && nextStep);
+  const alerted = [...reportingOf(view.state).incidents.filter(isAlerted), ...found].map(({ subject }) => subject);
+  const isNew = (problem: HealthProblem): boolean =>
+    [...alertable].some(([subject, each]) => each === problem && !alerted.includes(subject));
+  if (resolved.length > 0) entries.push(resolvedEntry(resolved, remaining, isNew));
   return { incidents: [...incidents.values()], entries };
 }
 

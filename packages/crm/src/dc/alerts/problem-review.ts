@@ -82,6 +82,11 @@ function needsAlert(state: ClusterState, problem: HealthProblem): boolean {
   const kind = kindOfProblem(problem);
   if (problem.nextStep === null || problem.code === ('NYX_CLUSTER_MULTIPLY_ACTIVE' satisfies NyxErrorCode))
     return false;
+  // A missing secret can leave a service unknown, which causes no outage alert.
+  if (problem.code === ('NYX_HOST_SECRET_MISSING' satisfies NyxErrorCode))
+    return !reportingOf(state).incidents.some(
+      ({ subject, summary }) => isService(subject) && summary === problem.summary,
+    );
   if (isOutage(problem))
     return problem.services
       .map((id) => findIncident(reportingOf(state).incidents, id))

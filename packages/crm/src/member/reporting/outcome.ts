@@ -3,13 +3,14 @@
  * all commands, by comparing the resource locations with those before the command.
  */
 
-import { placedPrimitives, primitiveOf, withoutNumber } from '@nyx/config';
+import { namesInState, placedPrimitives, primitiveOf, withoutNumber } from '@nyx/config';
 import type { CommandOutcome } from '@nyx/contract';
 import { listedInFull } from '@nyx/foundation';
 import { nodesStillRunning } from '../../replicated/apply/commands/locations.ts';
 import type { ResourceLocation, ResourceLocations } from '../../replicated/apply/context.ts';
 import { reportingOf } from '../../replicated/reporting/journal.ts';
 import type { ClusterState } from '../../replicated/state/cluster-state.ts';
+import { stateOf } from '../../replicated/state/instance-queries.ts';
 import { messageOf } from '../../reporting/catalog.ts';
 import { renderPhrase } from '../../reporting/phrases.ts';
 
@@ -27,8 +28,14 @@ export function outcomeSince(
   const moved = [
     ...[...now.of].flatMap(([resource, place]) => {
       if (isRemoved(resource)) return [];
-      const isPromotable = primitiveOf(now.configuration, resource)?.clone?.promotion != null;
-      return moveOf(resource, before.of.get(resource), place, isPromotable) ?? [];
+      const placed = primitiveOf(now.configuration, resource);
+      const names = placed ? namesInState(now.configuration, placed) : [];
+      const earlier = before.of.get(resource);
+      // A resource whose start has failed counts as active until it is stopped, but it has not moved there.
+      const running = place.running.filter(
+        (node) => earlier?.running.includes(node) || !names.some((name) => stateOf(state, name, node) === 'failed'),
+      );
+      return moveOf(resource, earlier, { ...place, running }, placed?.clone?.promotion != null) ?? [];
     }),
     ...placedPrimitives(before.configuration).flatMap((placed) => {
       const { id } = placed.primitive;

@@ -29,7 +29,11 @@ export function headlineOf(
   const ending =
     facts.probingAfter === 'maintenance-off' && maintenance.length === 0 ? [t`Maintenance mode is ending.`] : [];
   const outages = outageSentences(facts, services);
-  const partial = services.filter((each) => isRunning(each) && stoppedMembers(facts, each.id, false).length > 0);
+  // Another server may be answering in the place of a resource that is down.
+  const served = services.filter((each) => isRunning(each) && facts.assessments.get(each.id)?.fault);
+  const partial = services.filter(
+    (each) => isRunning(each) && !served.includes(each) && stoppedMembers(facts, each.id, false).length > 0,
+  );
   const added = services.map(({ id }) => id).filter((id) => facts.assessments.get(id)?.isNew);
   const main =
     outages.length > 0
@@ -37,7 +41,11 @@ export function headlineOf(
       : [
           ...runningSentences(
             services.filter((each) => !isSpare(facts, each)),
-            partial,
+            [...partial, ...served],
+          ),
+          ...sentencesFor(
+            'served',
+            served.map(({ id }) => id),
           ),
           ...partialSentences(partial),
           ...stopSentences(facts, services),
@@ -96,8 +104,8 @@ function isSpare({ assessments }: HealthFacts, { id, state, severity }: ServiceS
   );
 }
 
-function runningSentences(services: readonly ServiceStatus[], partial: readonly ServiceStatus[]): readonly string[] {
-  const running = services.filter((each) => isRunning(each) && !partial.includes(each));
+function runningSentences(services: readonly ServiceStatus[], excepted: readonly ServiceStatus[]): readonly string[] {
+  const running = services.filter((each) => isRunning(each) && !excepted.includes(each));
   const names = listed(running.map(({ id }) => id));
   const nodes = [...new Set(running.flatMap((service) => service.nodes))];
   if (running.length === 0) return [];

@@ -21,6 +21,7 @@ import {
   type RecordedGap,
 } from '../../reporting/service-events.ts';
 import { redundancyAdvice } from '../replica-status.ts';
+import { pinAdvice } from './ban-problems.ts';
 import type { HealthFacts } from './health-facts.ts';
 import { type StatedCondition, stateSentence } from './wording.ts';
 
@@ -318,6 +319,7 @@ export function withGaps(facts: HealthFacts, problems: readonly ProblemDraft[]):
         gap.cause === 'scheduler' ? t`Predicted after that failure: ${renderPhrase(gap.why)}` : renderPhrase(gap.why),
       ],
       nextStep: gapStep(gap),
+      ...(gap.cause === 'pinned' && pinAdvice(facts, gap.resources, gap.node)),
       ...(gap.cause === 'replica' && replicaGapAdvice(facts, gap)),
       services: facts.servicesWith(gap.resources),
       nodes: [gap.node],

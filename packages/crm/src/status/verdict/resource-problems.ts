@@ -98,7 +98,7 @@ const editAdvice = (
   needsChange: true,
 });
 
-export const resumptionCaution = (): string =>
+const resumptionCaution = (): string =>
   t`When Nyx resumes control, pending changes and recoveries can interrupt a service.`;
 
 /** A spare is no problem. A target role is one if it stops other resources too, or leaves no service running. */

@@ -3,8 +3,8 @@
 import { type ClusterConfiguration, placedPrimitives, SCORE_INFINITY } from '@nyx/config';
 import { nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
 import { joinSentences, listed, memoized, type NyxErrorCode, t, withPeriod } from '@nyx/foundation';
+import { isBanProblem } from './ban-problems.ts';
 import type { HealthFacts } from './health-facts.ts';
-import { resumptionCaution } from './resource-problems.ts';
 import { withPrimaryFirst } from './stale-replica-steps.ts';
 
 /** Showing details solves nothing, so such a step also names a problem of these kinds, which has a real step. */
@@ -15,9 +15,11 @@ export const withStepConditions = (facts: HealthFacts, drafts: readonly ProblemD
   const blockerOf = blockersIn(facts, problems);
   const caution = returnCaution(facts);
   const suspect =
+    problems.find(isBanProblem) ??
     problems.find(
       ({ kind, nextStep }) => LIMITS_PLACEMENT.includes(kind) && nextStep && nextStep.action?.type !== 'explain',
-    ) ?? problems.find(excludesNode);
+    ) ??
+    problems.find(excludesNode);
   return problems.map((problem) => {
     const { nextStep } = problem;
     if (!nextStep) return problem;
@@ -31,7 +33,9 @@ export const withStepConditions = (facts: HealthFacts, drafts: readonly ProblemD
       return { ...problem, nextStep: nextStepOf(joinSentences([limit, nextStep.text])) };
     }
     const resumption =
-      unblocksResources(facts, problem) || resumesRecovery(facts, problem) ? resumptionCaution() : null;
+      unblocksResources(facts, problem) || resumesRecovery(facts, problem)
+        ? t`This step lets pending recoveries proceed, which can interrupt a service.`
+        : null;
     const text = joinSentences([resumption ?? (restoresNode(problem) ? caution : null), nextStep.text]);
     const blocker = blockerOf(problem);
     if (blocker) {

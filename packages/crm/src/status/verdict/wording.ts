@@ -5,8 +5,8 @@ const SENTENCES = {
   down: (names, isOne) => (isOne ? t`${names} is down.` : t`${names} are down.`),
   served: (names, isOne) =>
     isOne
-      ? t`${names} answers its clients, but not all of its resources are known to run.`
-      : t`${names} answer their clients, but not all of their resources are known to run.`,
+      ? t`The client probe of ${names} succeeds, but not all of its resources are known to run.`
+      : t`The client probes of ${names} succeed, but not all of their resources are known to run.`,
   uncertain: (names) => t`${names} may be down.`,
   unknown: (names) => t`The state of ${names} is not known yet.`,
   starting: (names, isOne) => (isOne ? t`${names} is starting.` : t`${names} are starting.`),

@@ -1,4 +1,4 @@
-/** Finds everything that needs a secret, so that a secret in use is not removed. */
+/** Finds everything that needs a secret. Such a secret is not removed, and its absence explains their failures. */
 import { type ClusterConfiguration, type ParameterValue, type PlacedPrimitive, placedPrimitives } from '@nyx/config';
 import type { SecretUse } from '@nyx/contract';
 import type { ClusterState } from '../replicated/state/cluster-state.ts';

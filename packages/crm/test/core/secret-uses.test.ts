@@ -2,8 +2,8 @@
 import { readConfiguration, secretsNamed } from '@nyx/config';
 import { assert } from '@nyx/foundation';
 import { expect, test } from 'vitest';
-import { secretUses } from '../../src/io/secret-uses.ts';
 import type { Instance } from '../../src/replicated/state/instance.ts';
+import { secretUses } from '../../src/status/secret-uses.ts';
 
 const DOCUMENT = `cluster: web
 nodes:
