@@ -39,6 +39,7 @@ const SIMULATION_MINUTES: Readonly<Record<string, number>> = {
   'matrix-of-interruptions': 5,
   advice: 2,
   'generated-shapes': 2,
+  'generated-sites': 2,
 };
 
 function simulations(): readonly Check[] {

@@ -143,6 +143,49 @@ test('running prerequisites excuse an outage only until a cleanup', () => {
   expect(availability.observe(5000, 2000)).toMatch(/^down for/);
 });
 
+/** Runs `db` on node-2, and then leaves the service no other node. `broken` are the nodes on which it cannot start. */
+function besideDb(priority: number, constraints: string, broken = ['node-1']): ServiceIsAvailable {
+  const run = started();
+  const document = referenceDocument('bmc').replace(
+    'constraints:\n',
+    `  db: { agent: ocf:heartbeat:Dummy, priority: ${priority} }\nconstraints:\n  - ${constraints}\n`,
+  );
+  run.ask({ type: 'configure', document, origin: 'db.yaml' });
+  run.runUntil(() => run.idle.agents?.active.has('db') === true, 'db runs');
+  run.settle();
+  const availability = new ServiceIsAvailable(run.cluster, {
+    resources: ['data', 'disk', 'address', 'web'],
+    boundMs: 30_000,
+    hasBrokenAgent: (host) => host === run.active,
+  });
+  run.cluster.addChecker(availability);
+  availability.restartClock();
+  for (const node of broken) run.behavior.agents.set(`disk start ${node}`, 'fails');
+  run.active.agents?.crashResource('disk');
+  run.runFor(15_000);
+  return availability;
+}
+
+const YIELDS = '{ separate: service, from: db }';
+
+test('a separated resource of higher priority excuses an outage', () => {
+  expect(besideDb(10, YIELDS).observe(5000, 15_000)).toBe('exception: higher priority');
+});
+
+test('a separated resource of equal priority makes room', () => {
+  expect(besideDb(0, YIELDS).observe(5000, 15_000)).toMatch(/^down for/);
+});
+
+test.each([
+  ['has an equal priority', 0, `${YIELDS}\n  - { locate: db, prefer: node-2, score: must }`, undefined],
+  ['is only preferably separate', 10, '{ separate: service, from: db, score: 10 }', ['node-1', 'node-2']],
+  ['is the one that yields', 10, '{ separate: db, from: service }', ['node-1', 'node-2']],
+])('a separated resource that %s excuses no outage', (_, priority, constraints, broken) => {
+  const availability = besideDb(priority, constraints, broken);
+  expect(availability.exception).not.toBe('higher priority');
+  if (!broken) expect(() => availability.observe(5000, 15_000)).toThrow(/the service is down after 30 s/);
+});
+
 /** Each cause returns its repair. */
 const CAUSES: readonly (readonly [AvailabilityException, Arbiter, (run: ReferenceCluster) => () => unknown])[] = [
   [

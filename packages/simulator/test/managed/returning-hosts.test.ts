@@ -209,3 +209,28 @@ describe('with a ban by an agent', () => {
     expect(() => checker.onOperation(scene.host('node-2'), { ...stop, resource: 'other' })).toThrow('had returned');
   });
 });
+
+describe('with a preference for the returning host', () => {
+  /** Returns a function that shows the checker a stop of `web` on node-2, once node-1 is online again. */
+  function stopAfterReturn(score: number): () => void {
+    const scene = started({ resources: `constraints: [{ locate: service, prefer: node-1, score: ${score} }]\n` });
+    const checker = new ReturnsStopNothing(scene.cluster);
+    scene.cluster.addChecker(checker);
+    scene.kill('node-1');
+    awaitOperation(scene, 'start web node-2');
+    const [start] = operationsInFlight(scene.core('node-2').state).filter(({ kind }) => kind === 'start');
+    assert(start, 'no start is in flight');
+    scene.runFor(30_000);
+    scene.boot('node-1');
+    scene.runUntil(() => scene.core('node-2').state.nodes[0]?.condition === 'online', 30_000, 'the return');
+    return () => checker.onOperation(scene.host('node-2'), { ...start, kind: 'stop', operation: 'stop' });
+  }
+
+  it('the checker reports a stop if the stickiness outweighs the preference', () => {
+    expect(stopAfterReturn(50)).toThrow('had returned');
+  });
+
+  it('the checker accepts a stop if the preference outweighs the stickiness', () => {
+    expect(stopAfterReturn(5000)).not.toThrow();
+  });
+});

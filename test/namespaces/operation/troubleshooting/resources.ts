@@ -88,6 +88,19 @@ constraints: [{ colocate: web, with: base }, { order: [base, web] }]`,
     },
   },
   {
+    name: 'moves a separated resource of higher priority to make room',
+    follows: ['Under `separate: A, from: B`'],
+    configuration: `${CONFIGURATION}  db: { agent: ocf:heartbeat:Dummy, priority: 10 }
+constraints: [{ separate: web, from: db }]`,
+    async run({ site, active, idle, untilUnserved }) {
+      await active.must(`echo mistake >${BROKEN_FILE} && systemctl stop nginx`);
+      await untilUnserved();
+      await active.must(await advised(active, 'nyxctl move db'));
+      await untilServed(site, idle);
+      await active.must(`rm ${BROKEN_FILE}`);
+    },
+  },
+  {
     name: 'mounts a shared disk that has appeared late',
     follows: ['A shared disk could be mounted'],
     async run(scene) {

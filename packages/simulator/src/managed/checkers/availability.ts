@@ -36,6 +36,7 @@ const EXCEPTIONS = [
   'failed stop',
   'retries are off',
   'running prerequisites',
+  'higher priority',
 ] as const;
 export type AvailabilityException = (typeof EXCEPTIONS)[number];
 
@@ -61,6 +62,9 @@ type Configuration = Parameters<typeof placedPrimitives>[0];
 
 const MUST_NOT = -1_000_000;
 const STEP_MS = 250;
+
+const hasName = ({ primitive, group, clone }: PlacedPrimitive, id: string): boolean =>
+  [primitive.id, group, clone?.id].some((name) => name === id);
 
 export class ServiceIsAvailable implements ManagedChecker {
   readonly property = 'if a node could safely run the service, it runs in time';
@@ -242,8 +246,25 @@ export class ServiceIsAvailable implements ManagedChecker {
         }),
       'retries are off': () => banned.some((each) => !hasRetries(each, this.#members)),
       'running prerequisites': () => banned.length > 0 && this.#members.some(runsElsewhere),
+      'higher priority': () => this.#yieldsToHigherPriority(host, configuration),
     };
     return EXCEPTIONS.find((exception) => applies[exception]()) ?? null;
+  }
+
+  /** True if the service must be separate from a resource that runs on the host, and has a higher priority than all its members. */
+  #yieldsToHigherPriority(host: ManagedHost, configuration: Configuration): boolean {
+    const members = this.#members;
+    const priority = Math.max(...members.map(({ meta }) => meta.priority));
+    const superiors = placedPrimitives(configuration).filter(
+      (each) => each.meta.priority > priority && servesOn(host, each),
+    );
+    return configuration.constraints.some(
+      (each) =>
+        each.kind === 'colocation' &&
+        each.score <= MUST_NOT &&
+        members.some((placed) => hasName(placed, each.dependent)) &&
+        superiors.some((placed) => hasName(placed, each.primary)),
+    );
   }
 
   #isForbidden(host: ManagedHost, configuration: Configuration): boolean {
@@ -252,8 +273,7 @@ export class ServiceIsAvailable implements ManagedChecker {
     if (!state) return false;
     if (host.hasLeft || this.#barredByPolicy.has(host) || state.committed.attributes[host.name]?.standby) return true;
     return this.#members.some((placed) => {
-      const isNamed = (id: string | null): boolean =>
-        id !== null && [placed.primitive.id, placed.group, placed.clone?.id].some((name) => name === id);
+      const isNamed = (id: string | null): boolean => id !== null && hasName(placed, id);
       // An unmanaged copy on another node may be neither stopped nor replaced.
       const holders = hosts.filter((each) => each === host || !each.answers || servesOn(each, placed));
       return (

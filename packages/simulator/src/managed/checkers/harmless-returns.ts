@@ -2,6 +2,7 @@
  * Checks that a host's return stops nothing by itself (guarantee 11): after a return, every stop, demotion or live
  * migration on another host needs a fault or a command that the cluster has not finished handling.
  */
+import type { ConfiguredLocation } from '@nyx/config';
 import {
   type InputBody,
   isOnline,
@@ -17,6 +18,7 @@ import { nodesAllowedFor } from '../world/documents.ts';
 import type { AgentEnding } from '../world/host-agents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
+import { isEqualScore } from '../world/promotion-scores.ts';
 import type { ManagedChecker } from './checker.ts';
 
 const REASONS: readonly InputBody['type'][] = ['submit', 'shut-down', 'network-failure', 'write-attributes'];
@@ -54,14 +56,15 @@ export class ReturnsStopNothing implements ManagedChecker {
     this.#watches.delete(host);
   }
 
-  onStep(host: ManagedHost, { type }: InputBody): void {
+  onStep(host: ManagedHost, input: InputBody): void {
+    const { type } = input;
     const { manager } = host;
     if (!manager) return;
     const version = manager.core.state.committed.version?.digest;
     const watch = entryOf(this.#watches, host, (): Watch => {
       return { hasReason: true, takenOver: null, returned: new Set(), peers: [], version, quietLooks: 0 };
     });
-    if (REASONS.includes(type)) this.#noteReason();
+    if (REASONS.includes(type) && !isEqualScore(input)) this.#noteReason();
     // A merge can bring a command that was given in another partition.
     if (version !== watch.version) Object.assign(watch, { version, hasReason: true, quietLooks: 0 });
     if (type !== 'membership') return;
@@ -88,7 +91,7 @@ export class ReturnsStopNothing implements ManagedChecker {
     if (!INTERRUPTING.includes(kind) || watch.hasReason || watch.takenOver?.has(resource) === false) return;
     const returned = [...watch.returned].map(({ name }) => name);
     const mayMove =
-      (!staysInPlace(core) || followsBan(core, resource)) &&
+      (!staysInPlace(core) || followsBan(core, resource) || followsPreference(core, resource, host.name, returned)) &&
       core.state.nodes.some((node) => returned.includes(node.name) && isOnline(node));
     if (returned.length === 0 || mayMove) return;
     const names = returned.join(' and ');
@@ -137,22 +140,43 @@ function followsBan({ configuration, state }: ManagerCore, resource: string): bo
   return !!placed && relatedTo(configuration, banned).has(placed.primitive.id);
 }
 
-/** True if every resource is sticky, and no setting can give it a reason to use one more node. */
+/** True if the locations of the resource and its relatives can outweigh its stickiness on `node`, in favor of a returned host. */
+function followsPreference(
+  { configuration }: ManagerCore,
+  resource: string,
+  node: string,
+  returned: readonly string[],
+): boolean {
+  const placed = configuration && primitiveOf(configuration, resource);
+  if (!placed) return false;
+  const related = relatedTo(configuration, [placed.primitive.id]);
+  const locations = configuration.constraints.filter((each) => each.kind === 'location');
+  const pullOf = ({ resource: subject, role, nodes, score, scoreAttribute, discovery }: ConfiguredLocation): number => {
+    const isImpartial = configuration.nodes.every(({ name }) =>
+      locations.some((each) => each.resource === subject && each.nodes === name && each.score === score),
+    );
+    if (!related.has(subject) || isImpartial) return 0;
+    if (scoreAttribute !== null || discovery === 'exclusive' || configuration.placement.optIn) return Infinity;
+    if (typeof nodes === 'string' && !(score < 0 ? nodes === node : returned.includes(nodes))) return 0;
+    // A role has no stickiness.
+    return role === null ? Math.abs(score) : Infinity;
+  };
+  const pull = locations.reduce((sum, each) => sum + pullOf(each), 0);
+  return placedPrimitives(configuration).some(
+    ({ primitive, meta }) => related.has(primitive.id) && pull > 0 && pull >= meta.stickiness,
+  );
+}
+
+/** True if every resource is sticky, and no setting other than a location can give it a reason to use one more node. */
 function staysInPlace({ configuration }: ManagerCore): boolean {
   if (!configuration) return false;
-  const { constraints, nodes, placement } = configuration;
-  const locations = constraints.filter((each) => each.kind === 'location');
-  const isImpartial = ({ resource, score }: (typeof locations)[number]): boolean =>
-    nodes.every(({ name }) =>
-      locations.some((each) => each.resource === resource && each.nodes === name && each.score === score),
-    );
+  const { constraints, placement } = configuration;
   return (
     placement.strategy === 'default' &&
     placement.health.strategy === 'none' &&
     placedPrimitives(configuration).every(
       ({ meta, clone }) => meta.stickiness > 0 && (!clone || (clone.interleave && !clone.unique)),
     ) &&
-    locations.every(isImpartial) &&
     constraints.every((each) => each.kind !== 'colocation' || each.score >= 1_000_000)
   );
 }

@@ -16,7 +16,7 @@ type FaultName = keyof ManagedFaultWeights | 'witness' | 'changeWitness' | (type
 export interface ManagedFault {
   readonly index: number;
   readonly atMs: number;
-  readonly name: FaultName;
+  readonly name: FaultName | 'site';
   readonly words: string;
 }
 
@@ -124,6 +124,14 @@ export class ManagedNemesis {
     if (name === null || this.#skipped.has(index)) return;
     const words = this.#strike(name, strike);
     this.#onFault({ index, atMs: this.#cluster.queue.nowMs, name, words });
+  }
+
+  /** Injects an event of a site as the next fault. `event` returns its description. */
+  strikeSite(event: (random: SeededRandom) => string): void {
+    const index = this.#index++;
+    if (this.#skipped.has(index)) return;
+    const words = event(this.#random.stream(`fault ${index}`));
+    this.#onFault({ index, atMs: this.#cluster.queue.nowMs, name: 'site', words });
   }
 
   #draw(random: SeededRandom): FaultName | null {

@@ -14,6 +14,7 @@ import {
 } from '../world/documents.ts';
 import { drawSetting, RARE_SETTINGS } from '../world/rare-settings.ts';
 import { drawShape } from '../world/shapes.ts';
+import { drawSite, type Site, shapeOf } from '../world/sites.ts';
 import { drawVotes } from './changing-votes.ts';
 import { drawWitness } from './witness-faults.ts';
 
@@ -67,6 +68,8 @@ export interface ManagedScenario {
   readonly agentMs: Range;
   /** The duration of `migrate_to`, if it differs from that of other operations. */
   readonly migrationMs?: Range;
+  /** The durations of which each start takes one, if they differ from that of other operations. */
+  readonly startMs?: readonly number[];
   /** The duration of every probe and notification, if it is fixed. Results that arrive together need only one plan. */
   readonly inquiryMs?: number;
   /** The probability that one agent run fails during the fault phase. */
@@ -117,6 +120,8 @@ export interface ManagedScenario {
   readonly testsPromises?: boolean;
   /** True if faults last until an operator repairs them as the status advises, instead of `faults`. */
   readonly testsAdvice?: boolean;
+  /** The services from which `terms.shape` was made. They meet their own events, instead of `faults`. */
+  readonly site?: Site;
 }
 
 export const MANAGED_FAULTS = [
@@ -387,6 +392,34 @@ const withShape: Narrowed = (drawn, random) => {
   };
 };
 
+/** Agents fail only where an event has broken them, and only a cleanup ends a failure, so that every ban is known. */
+const withSite: Narrowed = (drawn, random) => {
+  const nodes = [1, 2, 3].slice(0, random.pick([2, 2, 3]));
+  const site = drawSite(nodes.map(nameOfNode), random.stream('site'));
+  return {
+    ...withFaults()(drawn),
+    nodeCount: nodes.length,
+    terms: {
+      ...drawn.terms,
+      nodes,
+      resources: [],
+      shape: shapeOf(site),
+      stickiness: 100,
+      fencing: 'devices',
+      fenceAction: 'off',
+      failureTimeout: 'never',
+    },
+    site,
+    noticesDeaths: true,
+    agentMs: [20, 300],
+    startMs: [50, 300, 1200, 3000],
+    failProbability: 0,
+    hangProbability: 0,
+    deviceMs: nodes.map(() => random.pick([60, 300])),
+    firstBootsMs: 10,
+  };
+};
+
 /** Faults are far enough apart for a takeover, which waits for the grace period, to precede a host's return. */
 const withoutFencing: Narrowed = (drawn, random) => ({
   ...drawn,
@@ -553,6 +586,7 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
   advice: withAdvice,
   settings: withSettings,
   shapes: withShape,
+  sites: withSite,
   verdicts: withVerdicts,
   'damaged-reporting': (drawn) => ({ ...drawn, damagesReporting: true }),
   'launch-failures': (drawn) => ({ ...drawn, hasLaunchFaults: true }),

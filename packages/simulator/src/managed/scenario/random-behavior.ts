@@ -46,9 +46,9 @@ export class RandomBehavior implements ClusterBehavior {
 
   #drawRun({ operation }: OperationInFlight): AgentRun {
     const random = this.#random;
-    const { agentMs, migrationMs = agentMs, inquiryMs, failProbability, hangProbability } = this.#scenario;
+    const { agentMs, migrationMs = agentMs, startMs, inquiryMs, failProbability, hangProbability } = this.#scenario;
     const [low, high] = operation === 'migrate_to' ? migrationMs : agentMs;
-    const drawnMs = low + random.unit() * (high - low);
+    const drawnMs = operation === 'start' && startMs ? random.pick(startMs) : low + random.unit() * (high - low);
     const durationMs = operation === 'monitor' || operation === 'notify' ? (inquiryMs ?? drawnMs) : drawnMs;
     const effectAt = random.unit();
     const works: AgentRun = { durationMs, effectAt, takesEffect: true, exitCode: null };

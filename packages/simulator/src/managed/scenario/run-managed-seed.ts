@@ -40,6 +40,7 @@ import { Replacements } from './replacements.ts';
 import { DETECTION_SKEW_MS, ringScenario } from './ring-scenario.ts';
 import { ShapeAgents } from './shape-agents.ts';
 import { SingleFailures } from './single-failures.ts';
+import { SiteEvents } from './site-events.ts';
 import { flapSpareLink } from './spare-links.ts';
 import { drawWitnessEquipment } from './witness-faults.ts';
 import { WritingAgents } from './writing-agents.ts';
@@ -85,6 +86,17 @@ export interface ManagedRunResult {
 /** Without fencing, each of two partitioned nodes continues alone. */
 const mayDiverge = ({ hasRecoveries, nodeCount, terms }: ManagedScenario): boolean =>
   hasRecoveries || (terms.fencing === 'unfenced' && nodeCount === 2);
+
+/** True if the scenario chooses its own faults, instead of random ones. */
+const isScripted = (scenario: ManagedScenario): boolean =>
+  Boolean(
+    scenario.hasProcedures ||
+      scenario.testsAdvice ||
+      scenario.site ||
+      scenario.hasSingleFailures ||
+      scenario.interruptsFailovers ||
+      scenario.terms.hasClientProbe,
+  );
 
 const appliesTo = (scenario: ManagedScenario, checker: ManagedChecker): boolean =>
   !(checker.isAboutReporting && scenario.damagesReporting) &&
@@ -145,16 +157,10 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
   const say = (words: string): void => onTrace?.(`${(cluster.queue.nowMs / 1000).toFixed(3).padStart(9)} ${words}`);
   const cluster: ManagedCluster = new ManagedCluster(worldOf(scenario), behavior, random.stream('world'), say);
   behavior.volume = scenario.terms.volume && new DrbdVolume(cluster, scenario.terms.volume);
-  const isScripted =
-    scenario.hasProcedures ||
-    scenario.testsAdvice ||
-    scenario.hasSingleFailures ||
-    scenario.interruptsFailovers ||
-    scenario.terms.hasClientProbe;
   for (const { requester, kind } of scenario.unreachableDevices ?? [])
     cluster.devices.disconnect(requester, null, kind);
   if (scenario.hasProcedures || scenario.testsAdvice) shareStateDisks(cluster);
-  else if (!isScripted) drawDifferingSettings(cluster, random.stream('differing settings'));
+  else if (!isScripted(scenario)) drawDifferingSettings(cluster, random.stream('differing settings'));
   const isWanted = (checker: ManagedChecker): boolean =>
     appliesTo(scenario, checker) && !except.some((word) => checker.property.includes(word));
   const writers = new WritingAgents(cluster, random.stream('attributes'));
@@ -162,22 +168,25 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
   const promises = scenario.testsPromises
     ? [new PromisedTakeovers(cluster, availability, random.stream('promises'))]
     : [];
+  const site = scenario.site && new SiteEvents(cluster, scenario.site, behavior, random.stream('scores'));
   const checkers = [
     ...managedCheckers(cluster),
     ...checkersOf(cluster, scenario, behavior),
     availability,
     writers,
     ...promises,
+    ...(site?.checkers ?? []),
   ].filter(isWanted);
   for (const checker of [coverage, ...checkers]) cluster.addChecker(checker);
   if (scenario.terms.votes) cluster.addChecker(new RingReloads(cluster));
   const releases = random.stream('releases');
-  if (!isScripted && !scenario.terms.shape && releases.chance(0.25))
+  if (!isScripted(scenario) && !scenario.terms.shape && releases.chance(0.25))
     cluster.addChecker(new MixedReleases(cluster, scenario.terms.stickiness, releases));
   const operators = new Operators(cluster, scenario.terms);
-  if (scenario.terms.shape) cluster.addChecker(new ShapeAgents(cluster, operators, behavior, random.stream('shape')));
+  if (scenario.terms.shape && !site)
+    cluster.addChecker(new ShapeAgents(cluster, operators, behavior, random.stream('shape')));
   const oldHosts = new ReplacedHostsStayPassive();
-  const parts = { scenario, behavior, operators, availability, promises, oldHosts, coverage };
+  const parts = { scenario, behavior, operators, availability, promises, oldHosts, coverage, site };
   const nemesis = new ManagedNemesis(cluster, parts, random.stream('nemesis'), skippedFaults ?? new Set(), (fault) => {
     faults.push(fault);
     availability.restartClock();
@@ -213,6 +222,7 @@ interface RunParts {
   readonly promises: readonly PromisedTakeovers[];
   /** Watches the hosts that have been replaced. */
   readonly oldHosts: ManagedChecker;
+  readonly site: SiteEvents | undefined;
 }
 
 function runPhases(cluster: ManagedCluster, parts: RunParts, nemesis: ManagedNemesis, random: SeededRandom): void {
@@ -225,6 +235,7 @@ function runPhases(cluster: ManagedCluster, parts: RunParts, nemesis: ManagedNem
   for (const host of cluster.hosts) cluster.boot(host, random.unit() * scenario.firstBootsMs);
   runUntil(scenario.faultsFromMs ?? scenario.firstBootsMs);
   if (scenario.testsAdvice) return new AdvisedRepair(cluster, parts, random.stream('advice')).perform();
+  if (parts.site) return parts.site.perform(random.stream('site'), (event) => nemesis.strikeSite(event));
   if (scenario.hasAcknowledgments) {
     cluster.looksPerStatus = 2;
     cluster.addChecker(acknowledgingOperators(cluster, random.stream('acknowledgments')));

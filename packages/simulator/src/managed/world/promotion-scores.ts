@@ -1,5 +1,5 @@
 /** The promotion scores of simulated agents that have no model of their own. An instance without a score is not promoted. */
-import { findAttribute, type OperationInFlight, placedPrimitives } from '@nyx/crm/core';
+import { findAttribute, type InputBody, type OperationInFlight, placedPrimitives } from '@nyx/crm/core';
 import type { ManagedChecker } from '../checkers/checker.ts';
 import type { AgentEnding } from './host-agents.ts';
 import type { ManagedHost } from './managed-host.ts';
@@ -7,6 +7,11 @@ import { thingOf } from './things.ts';
 
 /** The same on every node, so that the constraints choose the primary. */
 const SCORE = '5';
+const WRITE_PREFIX = 'equal-score-';
+
+/** True if the input writes this score, which gives no resource a reason to move. */
+export const isEqualScore = (input: InputBody): boolean =>
+  input.type === 'write-attributes' && input.writeId.startsWith(WRITE_PREFIX);
 
 /** Each running instance of a promotable clone sets a score if it has none: in its start, its probe and its monitors. */
 export class PromotionScores implements ManagedChecker {
@@ -44,7 +49,7 @@ export class PromotionScores implements ManagedChecker {
         delayMs: null,
       } as const;
       if (findAttribute(manager.core.state.agentAttributes, change)) continue;
-      manager.take({ type: 'write-attributes', writeId: `score-${++this.evaluations}`, changes: [change] });
+      manager.take({ type: 'write-attributes', writeId: `${WRITE_PREFIX}${++this.evaluations}`, changes: [change] });
     }
   }
 }

@@ -13,6 +13,8 @@ export interface ShapeResource {
   /** The key that makes it a clone and the options under that key, or `null` for a primitive or a plain group. */
   readonly clone: { readonly key: 'clone' | 'promotable'; readonly options: readonly string[] } | null;
   readonly isMigrating: boolean;
+  /** Further keys of the resource, as YAML. */
+  readonly meta?: string;
 }
 
 export interface Shape {
@@ -200,11 +202,12 @@ export function drawShape(nodes: readonly string[], random: SeededRandom): Shape
 
 /** Returns the YAML of each resource. `keysOf` gives the keys of a primitive. */
 export function shapeResourceLines({ resources }: Shape, keysOf: (primitive: string) => string): readonly string[] {
-  return resources.map(({ id, members, clone, isMigrating }) => {
+  return resources.map(({ id, members, clone, isMigrating, meta }) => {
+    const more = `${isMigrating ? ', live-migration: true' : ''}${meta ? `, ${meta}` : ''}`;
     const group = members.includes(id)
       ? null
       : `group: { ${members.map((each) => `${each}: { ${keysOf(each)} }`).join(', ')} }`;
-    if (clone === null) return `${id}: { ${group ?? keysOf(id)}${isMigrating ? ', live-migration: true' : ''} }`;
-    return `${id}: { ${clone.key}: { ${clone.options.join(', ')} }, ${group ?? `primitive: { ${keysOf(id)} }`} }`;
+    if (clone === null) return `${id}: { ${group ?? keysOf(id)}${more} }`;
+    return `${id}: { ${clone.key}: { ${clone.options.join(', ')} }, ${group ?? `primitive: { ${keysOf(id)} }`}${more} }`;
   });
 }

@@ -1,0 +1,131 @@
+/** Checks the other parts of guarantee 25 on a site: where a volume is promoted, and that no service waits for nothing. */
+import type { OperationInFlight } from '@nyx/crm/core';
+import { Violation } from '../../checkers/checker.ts';
+import type { ManagedCluster } from '../world/managed-cluster.ts';
+import type { ManagedHost } from '../world/managed-host.ts';
+import { isPinnedTo, partsOf, type SiteService } from '../world/sites.ts';
+import type { ManagedChecker } from './checker.ts';
+import { DISPATCH_MS, type InterruptionsAreJustified } from './justified-interruptions.ts';
+import type { SiteFacts } from './site-facts.ts';
+
+/** Far longer than a result takes to reach the DC, and a plan to reach the nodes. */
+const IDLE_MS = 3000;
+
+export class PromotionsAreJustified implements ManagedChecker {
+  readonly property = 'a promotion has the consent of the agent, and goes to the node that suits its own service';
+  evaluations = 0;
+  readonly #cluster: ManagedCluster;
+  readonly #facts: SiteFacts;
+  readonly #moved: InterruptionsAreJustified['moved'];
+  /** When each volume's agent was last seen to allow the promotion, by `HOST VOLUME`. */
+  readonly #allowedMs = new Map<string, number>();
+  /** Since when each host has been flawless for each service with the same attraction, by `HOST SERVICE`. */
+  readonly #flawless = new Map<string, { readonly sinceMs: number; readonly attraction: number }>();
+  /** The host on which each service has run last. Its stickiness can outlast its stop. */
+  readonly #lastHosts = new Map<SiteService, ManagedHost>();
+
+  constructor(cluster: ManagedCluster, facts: SiteFacts, { moved }: InterruptionsAreJustified) {
+    this.#cluster = cluster;
+    this.#facts = facts;
+    this.#moved = moved;
+  }
+
+  /** Also call this just before a score changes. */
+  onLook(): void {
+    const facts = this.#facts;
+    const { nowMs } = this.#cluster.queue;
+    for (const service of facts.site) {
+      for (const host of facts.hosts) {
+        for (const volume of service.volumes)
+          if (facts.allowsPromotion(host, volume)) this.#allowedMs.set(`${host.name} ${volume}`, nowMs);
+        const [key, attraction] = [`${host.name} ${service.id}`, facts.attraction(service, host)];
+        if (!facts.isFlawless(service, host)) this.#flawless.delete(key);
+        else if (this.#flawless.get(key)?.attraction !== attraction)
+          this.#flawless.set(key, { sinceMs: nowMs, attraction });
+      }
+    }
+  }
+
+  onActive(host: ManagedHost, resource: string, isActive: boolean): void {
+    const service = this.#facts.site.find(({ members }) => members.includes(resource));
+    if (service && isActive) this.#lastHosts.set(service, host);
+  }
+
+  onOperation(host: ManagedHost, { kind, resource }: OperationInFlight): void {
+    const facts = this.#facts;
+    const service = facts.site.find(({ volumes }) => volumes.includes(resource));
+    if (kind !== 'promote' || !service) return;
+    this.evaluations++;
+    this.onLook();
+    const knownMs = this.#cluster.queue.nowMs - DISPATCH_MS;
+    const violation = (words: string): Violation =>
+      new Violation(this.property, `${resource} is promoted on ${host.name}, ${words}`);
+    if ((this.#allowedMs.get(`${host.name} ${resource}`) ?? -Infinity) < knownMs)
+      throw violation(`where its score is ${facts.scoreOf(host, resource) ?? 'not set'}`);
+
+    const isSteady = ({ name }: ManagedHost): boolean =>
+      (this.#flawless.get(`${name} ${service.id}`)?.sinceMs ?? Infinity) < knownMs;
+    // The node of a separated service need not be a choice, whether or not that service has arrived.
+    const choices =
+      facts.separatedFrom(service).length > 0 ? [] : facts.hosts.filter((to) => to !== host && isSteady(to));
+    if (choices[0] && facts.instance(host, resource).hasFailedPromotion)
+      throw violation(`where that has failed, although ${choices[0].name} can run ${service.id}`);
+
+    const better = choices.find((to) => facts.attraction(service, to) > facts.attraction(service, host));
+    const isFree = this.#lastHosts.get(service) !== host && ![...this.#moved.values()].includes(service);
+    if (better && isFree && isSteady(host) && service.volumes.length === 1)
+      throw violation(`although its scores and its service prefer ${better.name}`);
+  }
+}
+
+export class NoServiceWaitsIdly implements ManagedChecker {
+  readonly property = 'no wait lasts while a service is down and nothing is in progress';
+  evaluations = 0;
+  readonly #cluster: ManagedCluster;
+  readonly #facts: SiteFacts;
+  readonly #idleSinceMs = new Map<SiteService, number>();
+
+  constructor(cluster: ManagedCluster, facts: SiteFacts) {
+    this.#cluster = cluster;
+    this.#facts = facts;
+  }
+
+  onOperation(): void {
+    this.#idleSinceMs.clear();
+  }
+
+  onLook(): void {
+    const facts = this.#facts;
+    const { nowMs } = this.#cluster.queue;
+    const isInProgress = facts.hosts.some((host) => (host.isPowered ? isBusy(host) : !this.#isFenced(host)));
+    for (const service of facts.site) {
+      const isDown = !facts.hosts.some((host) => facts.working(service, host) === partsOf(service).length);
+      if (isDown && !isInProgress) this.evaluations++;
+      const able = isDown && !isInProgress ? facts.hosts.find((host) => this.#mustServe(service, host)) : undefined;
+      const sinceMs = this.#idleSinceMs.get(service) ?? nowMs;
+      if (!able) this.#idleSinceMs.delete(service);
+      else if (nowMs - sinceMs < IDLE_MS) this.#idleSinceMs.set(service, sinceMs);
+      else throw new Violation(this.property, `${service.id} stays down, but ${able.name} could run it`);
+    }
+  }
+
+  #isFenced(host: ManagedHost): boolean {
+    return this.#facts.hosts.some(({ manager }) =>
+      manager?.core.state.nodes.some(({ name, condition }) => name === host.name && condition === 'fenced'),
+    );
+  }
+
+  #mustServe(service: SiteService, host: ManagedHost): boolean {
+    const facts = this.#facts;
+    const other = service.separateFrom;
+    if (!facts.isFlawless(service, host)) return false;
+    if (facts.lacksReplica(service, host)) return false;
+    if (!other || facts.hostOf(other) !== host) return true;
+    const canMakeRoom = facts.hosts.some(
+      (to) => to !== host && facts.isFlawless(other, to) && !facts.hasSeparatedOn(other, to),
+    );
+    return other.priority <= service.priority && !isPinnedTo(other, host.name) && canMakeRoom;
+  }
+}
+
+const isBusy = ({ agents, hasTakenPart }: ManagedHost): boolean => !hasTakenPart || agents?.isBusy === true;

@@ -1,0 +1,85 @@
+/** The agents of a site's volumes. Each sets its promotion score early, late or not at all, and withdraws it in its stop. */
+import type { OperationInFlight } from '@nyx/crm/core';
+import { entryOf } from '../../checkers/checker.ts';
+import type { SeededRandom } from '../../world/seeded-random.ts';
+import type { ManagedChecker } from '../checkers/checker.ts';
+import type { AgentEnding } from './host-agents.ts';
+import type { ManagedCluster } from './managed-cluster.ts';
+import type { ManagedHost } from './managed-host.ts';
+
+/** `null` is no score. */
+const SCORES = [10_000, 10_000, 10_000, 10_000, 10_000, 1000, 1000, 5, -10, null] as const;
+/** A replica that synchronizes first has no score yet in its first monitor. */
+const MOMENTS = ['start', 'first monitor', 'first monitor', 'synchronized'] as const;
+export const SYNCHRONIZATION_MS = 6000;
+
+interface Replica {
+  /** The score that the agent has set. */
+  score: number | null;
+  /** True once a monitor has ended since the start. */
+  isMonitored: boolean;
+  /** When the present run of the instance sets its score. `null` while the instance is stopped. */
+  run: { readonly moment: (typeof MOMENTS)[number] } | null;
+}
+
+export class SiteAgents implements ManagedChecker {
+  readonly property = 'the agents of volumes set promotion scores';
+  evaluations = 0;
+  /** Called just before a score changes. */
+  onChange = (): void => {};
+  readonly #cluster: ManagedCluster;
+  readonly #volumes: readonly string[];
+  readonly #random: SeededRandom;
+  readonly #replicas = new Map<string, Replica>();
+
+  constructor(cluster: ManagedCluster, volumes: readonly string[], random: SeededRandom) {
+    this.#cluster = cluster;
+    this.#volumes = volumes;
+    this.#random = random;
+    cluster.scores.isSetByOthers = () => true;
+  }
+
+  replica({ name }: ManagedHost, volume: string): Readonly<Replica> {
+    return entryOf(this.#replicas, `${name} ${volume}`, () => ({ score: null, isMonitored: false, run: null }));
+  }
+
+  /** Lets a running instance draw a new score. */
+  rescore(host: ManagedHost, volume: string, random = this.#random): void {
+    if (this.replica(host, volume).run) this.#write(host, volume, random.pick(SCORES));
+  }
+
+  onAgent(host: ManagedHost, { kind, resource }: OperationInFlight, ending: AgentEnding | null): void {
+    if (!this.#volumes.includes(resource) || ending?.status !== 'done') return;
+    const replica: Replica = this.replica(host, resource);
+    if (kind === 'stop') {
+      replica.run = null;
+      this.#write(host, resource, null);
+    } else if (kind === 'start' && ending.exitCode === 0) {
+      const run = { moment: this.#random.pick(MOMENTS) };
+      Object.assign(replica, { run, isMonitored: false });
+      if (run.moment === 'start') this.rescore(host, resource);
+      if (run.moment !== 'synchronized') return;
+      this.#cluster.queue.after(SYNCHRONIZATION_MS * this.#random.unit(), () => {
+        if (this.replica(host, resource).run === run) this.rescore(host, resource);
+      });
+    } else if (kind === 'monitor' && !replica.isMonitored) {
+      replica.isMonitored = true;
+      if (replica.run?.moment === 'first monitor') this.rescore(host, resource);
+    }
+  }
+
+  onPowerLoss({ name }: ManagedHost): void {
+    for (const volume of this.#volumes) this.#replicas.delete(`${name} ${volume}`);
+  }
+
+  #write(host: ManagedHost, volume: string, score: number | null): void {
+    const replica: Replica = this.replica(host, volume);
+    if (replica.score === score) return;
+    this.onChange();
+    replica.score = score;
+    this.#cluster.say(`the agent of ${volume} on ${host.name} sets its score to ${score ?? 'none'}`);
+    const value = score === null ? null : String(score);
+    const change = { scope: 'transient', owner: host.name, name: `master-${volume}`, value, delayMs: null } as const;
+    host.manager?.take({ type: 'write-attributes', writeId: `site-${++this.evaluations}`, changes: [change] });
+  }
+}
