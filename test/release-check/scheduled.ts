@@ -103,7 +103,13 @@ const FEATURES: readonly Check[] = [
     step('drbd', 30, 'pnpm e2e drbd-adoption'),
   ]),
   check('recipes', 'a recipe, or the programs that agents call', [
-    step('all', 30, 'NYX_TEST_RECIPE=all pnpm test slow test/namespaces/recipes/recipes.test.ts'),
+    ...['bookworm', 'trixie'].map((release) =>
+      step(
+        release,
+        55,
+        `NYX_TEST_RECIPE=all NYX_TEST_RELEASE=${release} pnpm test slow recipes.test apache-recipe.test`,
+      ),
+    ),
   ]),
   check('ansible', 'the Ansible role, or the commands and JSON that it uses', [step('role', 10, 'pnpm e2e ansible')]),
   check('containers', 'the container image, or the start and restart of a node', [

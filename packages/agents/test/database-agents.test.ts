@@ -1,9 +1,10 @@
 /**
- * Tests what `ocf:nyx:pgsqlms` and `ocf:nyx:mariadb` refuse, and what they do with wrong settings.
+ * Tests what the database agents refuse, what they do with wrong settings, and how they stop a server.
  * `test/namespaces/recipes/recipes.test.ts` runs them with the databases.
  */
 import { spawn } from 'node:child_process';
-import { existsSync, writeFileSync } from 'node:fs';
+import { once } from 'node:events';
+import { existsSync, symlinkSync, writeFileSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import { NyxError } from '@nyx/foundation';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
@@ -51,6 +52,7 @@ function startProcess(cwd: string): number {
 /** Gives each named parameter a value, and keeps the agents away from this machine's own servers. */
 const settings = (names: readonly string[]): Parameters => ({
   ...Object.fromEntries(names.map((name) => [name, fixture.directory])),
+  datadir: fixture.directory,
   pid: fixture.path('postmaster.pid'),
   socket: fixture.path('socket'),
 });
@@ -82,10 +84,45 @@ describe.each(Object.entries(REQUIRED))('ocf:nyx:%s', (type, required) => {
   });
 });
 
+describe('a stop', () => {
+  /** Starts a process with this name in the data directory. It ignores the signals that request a shutdown. */
+  async function startAs(name: string): Promise<number> {
+    symlinkSync('/bin/bash', fixture.path(name));
+    const child = spawn(fixture.path(name), ['-c', 'trap "" INT TERM; echo; read'], { cwd: fixture.directory });
+    onTestFinished(() => void child.kill('SIGKILL'));
+    await once(child.stdout, 'data');
+    return child.pid ?? -1;
+  }
+
+  function stop(type: string) {
+    writeFileSync(fixture.path('config'), `dir ${fixture.directory}\n`);
+    const parameters = { ...settings(['rundir']), config: fixture.path('config') };
+    return agentWith(type, parameters, fixture.ocfRoot)('stop');
+  }
+
+  test.each([
+    ['pgsqlms', 'postgres'],
+    ['mariadb', 'mariadbd'],
+    ['redis', 'redis-server'],
+  ])('of %s ends a worker that has outlived its server, but no other program there', async (type, server) => {
+    const [worker, other] = [await startAs(server), await startAs('editor')];
+    expect(await stop(type)).toMatchObject({ exitCode: OCF_EXIT.success });
+    expect([isAlive(worker), isAlive(other)]).toEqual([false, true]);
+  });
+
+  test('kills a server that refuses to shut down', { timeout: 60_000 }, async () => {
+    const pid = await startAs('redis-server');
+    writeFileSync(fixture.path('redis-server.pid'), `${pid}\n`);
+    expect(await stop('redis')).toMatchObject({ exitCode: OCF_EXIT.success });
+    expect(isAlive(pid)).toBe(false);
+  });
+});
+
 describe.runIf(hasDebianAgent('pgsqlms'))('ocf:nyx:pgsqlms with PAF', () => {
   /** The agent on a host with all its files, whose cluster programs print `answers`. */
   function installedAgent(answers: Parameters) {
     for (const file of ['pg_ctl', 'postgresql.conf', 'PG_VERSION']) writeFileSync(fixture.path(file), '15\n');
+    fixture.program('pg_controldata', 'echo Database cluster state: shut down');
     for (const name of ['crm_attribute', 'crm_node', 'crm_resource'])
       fixture.program(name, `echo '${answers[name] ?? ''}'`);
     return agentWith('pgsqlms', { ...settings(REQUIRED.pgsqlms), system_user: userInfo().username });

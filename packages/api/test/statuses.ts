@@ -161,6 +161,7 @@ function assessed(
     refusalCode: undefined,
     rejectionOf: () => null,
     stepsIfRunning: () => null,
+    attributeOf: () => undefined,
     isInRing: () => false,
     replicaStartOf: () => null,
     isPermitted: () => true,

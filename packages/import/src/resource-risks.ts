@@ -36,7 +36,7 @@ const RECIPE_WARNINGS: readonly RecipeWarning[] = [
     type: 'redis',
     applies: (parameter, { clone }) => Boolean(clone?.promotion) && !flagOf(parameter('wait_last_known_master'), false),
     danger: 'without wait_last_known_master, a stale replica can be promoted',
-    fix: 'Set that parameter to true',
+    fix: 'Use the agent ocf:nyx:redis',
   },
   {
     recipe: 'mariadb',

@@ -2,24 +2,13 @@ import type { StatusView } from '@nyx/contract';
 import { describe, expect, it } from 'vitest';
 import { nodesConfiguration } from '../../../tools/lab/cluster-files.ts';
 import type { ClusterSession } from '../../../tools/lab/cluster-session.ts';
-import { waitFor } from '../../../tools/lab/deadline.ts';
-import { DEADLINE_MS, otherThan, useCluster } from '../support/lab-fixture.ts';
+import { DEADLINE_MS, useCluster } from '../support/lab-fixture.ts';
 import { canRunSoftware } from '../support/permission.ts';
-import { applyResources, recipe, runOn } from '../support/recipes.ts';
+import { applyResources, runOn } from '../support/recipes.ts';
 
 const DUMMY = '/usr/lib/ocf/resource.d/heartbeat/Dummy';
 
 const resourceOf = (status: StatusView, id: string) => status.resources.find((each) => each.id === id);
-
-/** Waits until the floating address runs on a node that is not in `without`, and returns that node. */
-async function untilAddressed(session: ClusterSession, ...without: readonly string[]): Promise<string> {
-  const nodeOf = (status: StatusView): string | null => {
-    const { state, node = null } = resourceOf(status, 'web-ip') ?? {};
-    return state === 'started' && node !== null && !without.includes(node) ? node : null;
-  };
-  const what = `the address on a node other than ${without.join(' and ') || 'none'}`;
-  return nodeOf(await session.untilStatus(what, DEADLINE_MS, (status) => nodeOf(status) !== null)) ?? '';
-}
 
 const untilOnAll = (session: ClusterSession, id: string): Promise<StatusView> =>
   session.untilStatus(`${id} on all nodes`, DEADLINE_MS, (status) => {
@@ -83,31 +72,6 @@ describe.skipIf(!canRunSoftware)('clones with unmodified agents on three nodes',
         expect(told).toContainEqual({ ...environmentOf(lists, all), type, operation });
       }
     }
-  });
-
-  it('a warm standby keeps its nginx process through a move and a power cut', async () => {
-    const session = cluster();
-    const { lab, watch, nodes } = session;
-    for (const node of nodes)
-      await runOn(session, node, `mkdir -p /var/www/html; echo ${node} >/var/www/html/index.html`);
-    await applyResources(session, recipe('warm-standby').documents[0] ?? '');
-    await untilOnAll(session, 'server');
-    const first = await untilAddressed(session);
-    const second = otherThan(session, first);
-    const survivors = nodes.filter((node) => node !== second);
-    const serversOn = (on: readonly string[]) =>
-      Promise.all(on.map((node) => runOn(session, node, 'cat /run/nginx.pid')));
-    const before = await serversOn([second, ...survivors]);
-    const untilPageFrom = (node: string, sinceMs: number) =>
-      waitFor(`a page from ${node}`, DEADLINE_MS, () => watch.firstPage(node, sinceMs));
-
-    await lab.api(first).move('site', second, { timeoutMs: DEADLINE_MS });
-    await untilPageFrom(second, watch.sinceMs);
-    expect(await serversOn([second, ...survivors])).toEqual(before);
-
-    const { atMs } = await lab.kill(second);
-    await untilPageFrom(await untilAddressed(session, second), atMs);
-    expect(await serversOn(survivors)).toEqual(before.slice(1));
   });
 });
 

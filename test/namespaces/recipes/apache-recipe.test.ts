@@ -4,7 +4,7 @@ import { useHosts } from '../support/lab-fixture.ts';
 import { canRunSoftware } from '../support/permission.ts';
 import { recipe } from '../support/recipes.ts';
 import { type SystemdHost, skipReasonForSystemd } from '../systemd-host.ts';
-import { startOnHosts } from './services/host-cluster.ts';
+import { installSoftware, startOnHosts } from './services/host-cluster.ts';
 import { addResources, type Cluster, eventsOn, untilStatus } from './services/service.ts';
 
 const page = recipe('apache');
@@ -32,9 +32,9 @@ describe.skipIf(!canRunSoftware || skipReasonForSystemd() !== null)('the recipe 
 
   beforeAll(async () => {
     const { first } = site();
-    // The hosts already have the packages.
-    const [disable = 'false'] = page.text.match(/systemctl .*/) ?? [];
-    cluster = await startOnHosts(site(), '', `${disable}; hostname >/var/www/html/index.html`);
+    cluster = await startOnHosts(site(), '', '');
+    await installSoftware(site(), page);
+    for (const host of site().hosts) await host.must('hostname >/var/www/html/index.html');
     await untilStatus(cluster, first, 'both hosts online', ({ nodes }) =>
       nodes.every(({ state }) => state === 'online'),
     );

@@ -1,29 +1,27 @@
-/** Reads the examples from `docs/guides/recipes` and runs them unchanged on lab nodes. */
+/** Reads the examples from `docs/guides/recipes` and runs them unchanged. */
 import { nodesConfiguration } from '../../../tools/lab/cluster-files.ts';
 import type { ClusterSession } from '../../../tools/lab/cluster-session.ts';
 import { DEADLINE_MS } from '../../../tools/lab/deadline.ts';
-import { POSTGRESQL_VERSION } from '../../../tools/lab/packages.ts';
 import { pageAt } from '../../documentation/command-lines.ts';
-
-/** Replaces the PostgreSQL version of Debian 12 with this machine's, as the page tells its readers to. */
-export const withLocalPostgres = (text: string): string =>
-  text.replace(/(?<=postgresql[/-]|cluster )15\b/g, POSTGRESQL_VERSION);
 
 export interface Recipe {
   /** The whole page, as Markdown. */
   readonly text: string;
+  /** The commands that install the software on every node. */
+  readonly installation: string;
   /** The YAML blocks, each with `resources` and `constraints`, in page order. */
   readonly documents: readonly string[];
   /** The shell blocks, in page order. */
   readonly commands: readonly string[];
 }
 
-/** Returns the recipe whose page is `NAME.md`. */
-export function recipe(name: string): Recipe {
-  const text = withLocalPostgres(pageAt(`docs/guides/recipes/${name}.md`));
+/** Returns the recipe whose page is `NAME.md`. `edit` makes the replacements that the page asks of its reader. */
+export function recipe(name: string, edit = (page: string) => page): Recipe {
+  const text = edit(pageAt(`docs/guides/recipes/${name}.md`));
+  const [installation = ''] = text.match(/(?:^ {4}(?:apt|systemctl) .*\n)+|(?<=`)apt install [^`]+/m) ?? [];
   const blocks = (language: string): readonly string[] =>
     [...text.matchAll(new RegExp(`^\`\`\`${language}\\n(.*?)^\`\`\``, 'gms'))].map(([, block = '']) => block);
-  return { text, documents: blocks('yaml'), commands: blocks('sh') };
+  return { text, installation, documents: blocks('yaml'), commands: blocks('sh') };
 }
 
 /** Returns the recipe's shell block that contains `words`. Throws unless there is exactly one. */

@@ -59,6 +59,7 @@ const RESOURCE_AGENTS: Readonly<Record<string, HostNeeds>> = {
   'linbit:drbd': needs(['drbd'], ['drbdadm', 'drbd-utils']),
   'nyx:mariadb': needs(['mariadb'], ['mariadbd', 'mariadb-server'], ['bc', 'bc']),
   'nyx:pgsqlms': needs(['postgresql']),
+  'nyx:redis': needs(['redis-server'], ['redis-server', 'redis-server']),
 };
 
 const FENCE_AGENTS: readonly (readonly [agents: RegExp, needs: HostNeeds])[] = [

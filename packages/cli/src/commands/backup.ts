@@ -1,6 +1,7 @@
 /**
  * `backup` and `restore`: save everything needed to re-create a cluster in one file, and restore a node from that file.
  */
+import { readdir } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import {
@@ -14,6 +15,7 @@ import {
 import type { StatusView } from '@nyx/contract';
 import { thisHost } from '@nyx/doctor/this-host';
 import {
+  isIdentifier,
   isNyxError,
   listed,
   listedInFull,
@@ -92,6 +94,15 @@ async function secretsToKeep({ terminal }: CommandContext, document: string): Pr
   return secrets;
 }
 
+/** Names the secrets that only a service's own setup uses, such as the password that a database has in its files. */
+async function noteOmittedSecrets({ terminal }: CommandContext, document: string): Promise<void> {
+  const used = new Set<string>(secretsNamed(document));
+  const stored = await readdir(SECRETS_DIRECTORY).catch(() => []);
+  const omitted = stored.filter((name) => isIdentifier(name) && !used.has(name)).toSorted();
+  if (omitted.length > 0)
+    terminal.note(`Not backed up, because the configuration does not use them: the secrets ${listedInFull(omitted)}.`);
+}
+
 /**
  * Returns the current configuration and overrides. Falls back to the local configuration file if the manager is
  * unreachable.
@@ -150,6 +161,7 @@ export const backup: Command = {
     if (!read.ok)
       throw new NyxError('NYX_HOST_CONFIGURATION_UNUSABLE', read.errors.map((each) => each.rendered).join('\n\n'));
     const secrets = await secretsToKeep(context, document);
+    await noteOmittedSecrets(context, document);
     const names = Object.keys(secrets);
     const key = await readOwnSecret(read.configuration.keyFile);
     const kept: Backup = { format: FORMAT, document, key, secrets, held, witnessIdentity };

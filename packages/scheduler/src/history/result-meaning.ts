@@ -18,6 +18,9 @@ export const OCF = {
   degradedPromoted: 191,
 } as const;
 
+/** The exit codes with which the database agents of Nyx ask for a procedure. A cleanup alone would fail again. */
+export const NYX_EXIT = { needsCopy: 90, needsChoice: 91 } as const;
+
 type Outcome = Pick<OperationRecord, 'operation' | 'intervalMs' | 'status' | 'exitCode' | 'expectedExitCode'>;
 
 /**

@@ -1,7 +1,7 @@
 /** The faults that every database recipe must survive. Each begins and ends with a primary and a current replica. */
 import { expect } from 'vitest';
 import { waitFor } from '../../../../tools/lab/deadline.ts';
-import { runOn } from '../../support/recipes.ts';
+import { HAS_BOOTED, HOLD } from '../services/host-cluster.ts';
 import { type Database, type DatabasePair, RECOVERY_DEADLINE_MS, type Roles } from './database.ts';
 import type { Writer } from './writer.ts';
 
@@ -16,21 +16,20 @@ export interface Trial {
 type Fault = (trial: Trial, roles: Roles) => Promise<void>;
 
 /** Kills the server on `node`, and waits until the cluster has noticed. */
-async function crash({ database, pair: { session } }: Trial, node: string): Promise<void> {
-  const before = (await session.status())?.lastEvent ?? 0;
-  await runOn(session, node, database.kill);
+async function crash({ database, pair }: Trial, node: string): Promise<void> {
+  const before = (await pair.untilStatus('a status')).lastEvent;
+  await pair.run(node, database.kill);
   await waitFor(`a failure on ${node}`, RECOVERY_DEADLINE_MS, async () =>
-    (await session.eventsAfter(before)).some(({ kind }) => kind === 'failure'),
+    (await pair.eventsAfter(before)).some(({ kind }) => kind === 'failure'),
   );
-  await session.untilStatus('the end of the recovery', RECOVERY_DEADLINE_MS, ({ settled }) => settled);
+  await pair.untilStatus('the end of the recovery', ({ settled }) => settled);
 }
 
 /** Cuts the power of `node`, and waits until its peer has fenced it. */
-async function cutPower({ pair: { session } }: Trial, node: string): Promise<void> {
-  await session.lab.kill(node);
-  await session.untilStatus(
+async function cutPower({ pair }: Trial, node: string): Promise<void> {
+  await pair.powerOff(node);
+  await pair.untilStatus(
     `${node} fenced`,
-    RECOVERY_DEADLINE_MS,
     ({ nodes, settled }) => settled && nodes.some(({ name, state }) => name === node && state === 'fenced'),
   );
 }
@@ -51,7 +50,7 @@ const killedPrimary: Fault = async (trial, { primary }) => {
 const primaryWithoutPower: Fault = async (trial, { primary }) => {
   await cutPower(trial, primary);
   await trial.check('power cut of the primary');
-  await trial.pair.session.lab.start(primary);
+  trial.pair.powerOn(primary);
   await recoverFrom(trial, primary);
   await trial.check('return of the old primary');
 };
@@ -59,7 +58,7 @@ const primaryWithoutPower: Fault = async (trial, { primary }) => {
 const replicaWithoutPower: Fault = async (trial, roles) => {
   await cutPower(trial, roles.replica);
   await trial.check('power cut of the replica');
-  await trial.pair.session.lab.start(roles.replica);
+  trial.pair.powerOn(roles.replica);
   expect(await trial.pair.untilRedundant()).toEqual(roles);
   await trial.check('return of the replica');
 };
@@ -75,7 +74,7 @@ const switchover: Fault = async ({ database, pair, check }, roles) => {
 /** The command waits for redundancy, so it suits only a database whose old primary returns by itself. */
 const failoverTest: Fault = async ({ database, pair, check }, { replica }) => {
   if (database.rejoin) return;
-  await runOn(pair.session, replica, 'nyxctl failover test --yes');
+  await pair.run(replica, 'nyxctl failover test --yes');
   expect((await pair.untilRedundant()).primary).toBe(replica);
   await check('failover test');
 };
@@ -101,7 +100,7 @@ const whileReplicaLags =
   async (trial, roles) => {
     const { database, pair, writer, check } = trial;
     if (database.delayReplica === undefined) return;
-    await runOn(pair.session, roles.replica, database.delayReplica);
+    await pair.run(roles.replica, database.delayReplica);
     await writer.untilProgress();
     await fault({ ...trial, check: (event) => check(`${event}, with a lagging replica`) }, roles);
   };
@@ -113,19 +112,19 @@ const primaryKilledAlone: Fault = async (trial, roles) => {
   await crash(trial, roles.primary);
   await database.resumeAlone?.(pair, roles.primary);
   await check('primary killed while the replica is off');
-  await pair.session.lab.start(roles.replica);
+  pair.powerOn(roles.replica);
   expect(await pair.untilRedundant()).toEqual(roles);
 };
 
 /** After a failover the old primary is the stale node, and its own disk says that it is the primary. */
 const staleNodeBootsFirst: Fault = async (trial, { primary: stale, replica: current }) => {
-  const { session } = trial.pair;
+  const { pair } = trial;
   await cutPower(trial, stale);
   await trial.writer.untilProgress();
-  await session.lab.kill(current);
-  await session.lab.start(stale);
-  await session.untilStatus(`${stale} waiting for its peer`, RECOVERY_DEADLINE_MS, ({ seenBy }) => seenBy === stale);
-  await session.lab.start(current);
+  await pair.powerOff(current);
+  pair.powerOn(stale);
+  await pair.untilStatus(`${stale} waiting for its peer`, ({ seenBy }) => seenBy === stale);
+  pair.powerOn(current);
   await recoverFrom(trial, stale);
   await trial.check('both off, and the stale node boots first');
 };
@@ -133,17 +132,17 @@ const staleNodeBootsFirst: Fault = async (trial, { primary: stale, replica: curr
 /** The stale node stays a member and may run resources alone, so only the agent can prevent its promotion. */
 const leaveStaleReplicaAlone: Fault = async (trial, roles) => {
   const { pair, writer } = trial;
-  const api = pair.session.lab.api(roles.replica);
-  await api.standby([roles.replica], true, { timeoutMs: RECOVERY_DEADLINE_MS });
+  await pair.run(roles.replica, `nyxctl standby ${roles.replica} --yes`);
   await writer.untilProgress();
   await cutPower(trial, roles.primary);
-  await api.unstandby([roles.replica], { timeoutMs: RECOVERY_DEADLINE_MS });
+  // The command reports that the service stays down.
+  await pair.ask(roles.replica, `nyxctl unstandby ${roles.replica}`);
   await pair.untilRunning(roles.replica);
 };
 
 const staleReplicaStartsAlone: Fault = async (trial, roles) => {
   await leaveStaleReplicaAlone(trial, roles);
-  await trial.pair.session.lab.start(roles.primary);
+  trial.pair.powerOn(roles.primary);
   expect(await trial.pair.untilRedundant()).toEqual(roles);
   await trial.check('stale replica starts while the primary is off');
 };
@@ -158,14 +157,79 @@ const abandonedPrimary: Fault = async (trial, roles) => {
 };
 
 const rebuiltReplica: Fault = async ({ database, pair, check }, roles) => {
-  if (!database.rebuild) return;
-  if (database.breakReplica) {
-    await database.breakReplica(pair, roles);
-    await check('broken replication');
-  }
-  await database.rebuild(pair, roles);
+  if (!database.breakReplica) return;
+  await database.breakReplica(pair, roles);
+  await check('broken replication');
+  await pair.rebuild(roles);
   expect(await pair.untilRedundant()).toEqual(roles);
   await check('new copy for the replica');
+};
+
+const blackout: Fault = async (trial, { primary }) => {
+  const { pair } = trial;
+  await Promise.all(pair.nodes.map((node) => pair.powerOff(node)));
+  for (const node of pair.nodes) pair.powerOn(node);
+  // The database must come back without a command.
+  await trial.writer.untilProgress();
+  await recoverFrom(trial, primary);
+  await trial.check('blackout');
+};
+
+/** The server ignores every request, and only SIGKILL ends it. */
+const stopOfFrozenReplica: Fault = async ({ database, pair, check }, roles) => {
+  const { replica } = roles;
+  await pair.run(replica, `nyxctl resource set ${database.id} operations.stop.timeout=20s --yes`);
+  await pair.run(replica, database.kill.replace('-KILL', '-STOP'));
+  await pair.ask(replica, `nyxctl standby ${replica} --yes --timeout 200s`);
+  await pair.untilStatus('the end of the stop', ({ settled }) => settled);
+  await pair.run(replica, `nyxctl unstandby ${replica} && nyxctl cleanup`);
+  expect(await pair.untilRedundant()).toEqual(roles);
+  await check('stop of a frozen replica');
+};
+
+/**
+ * Cuts the power of `stale`, lets its peer commit more, and cuts its power too. Then restores the cluster on the crashed data,
+ * after running `damage` on `stale`.
+ */
+async function restoreWithout(trial: Trial, stale: string, damage = ''): Promise<void> {
+  const { database, pair, writer } = trial;
+  const [current = ''] = pair.nodes.filter((node) => node !== stale);
+  // The command names the database's secret, also if it omits it.
+  expect(await pair.run(current, 'nyxctl backup /mnt/shared/site.nyx-backup 2>&1')).toContain(database.id);
+  for (const node of pair.nodes) await pair.run(node, `touch ${HOLD}`);
+  await cutPower(trial, stale);
+  await writer.untilProgress();
+  await pair.powerOff(current);
+  for (const node of pair.nodes) pair.powerOn(node);
+  for (const node of pair.nodes) {
+    await pair.host(node).until(HAS_BOOTED);
+    await pair.run(node, `rm -rf ${HOLD} /etc/nyx/* /var/lib/nyx/*\n${node === stale ? damage : ''}`);
+  }
+  for (const node of pair.nodes) await pair.run(node, 'nyxctl restore /mnt/shared/site.nyx-backup --yes');
+  await choosePrimary(trial);
+  expect((await pair.untilPromoted()).primary).toBe(current);
+  await database.rejoin?.(pair, { primary: current, replica: stale });
+  await pair.untilRedundant();
+}
+
+/** Compares the data and chooses a node as the status says, if the agent leaves that to the operator. */
+async function choosePrimary({ database: { sortKeyOf }, pair }: Trial): Promise<void> {
+  if (!sortKeyOf) return;
+  const { text, commands } = await pair.untilAdvised(`”. ${pair.nodes[1]} has “`);
+  const keyOf = (node: string): string => sortKeyOf(text.match(new RegExp(`${node} has “(.*?)”`))?.[1] ?? '');
+  const [chosen = ''] = pair.nodes.toSorted((one, other) => (keyOf(one) > keyOf(other) ? -1 : 1));
+  // The cleanup reports a former primary that needs a new copy as a failure.
+  await pair.ask(chosen, commands.join('\n').replaceAll('NODE', chosen));
+}
+
+const restoreAfterFailover: Fault = async (trial, { primary }) => {
+  await restoreWithout(trial, primary);
+  await trial.check('restore with a stale former primary');
+};
+
+const restoreWithEmptyHost: Fault = async (trial, { replica }) => {
+  await restoreWithout(trial, replica, trial.database.erase);
+  await trial.check('restore with a stale or empty replica');
 };
 
 /** One fault at a time. */
@@ -176,6 +240,10 @@ export const SINGLE_FAULTS: readonly Fault[] = [killedPrimary, primaryWithoutPow
  * primary, so that its copy is checked, and runs with the promotion scores that agents set after a cold start.
  */
 export const FURTHER_FAULTS: readonly Fault[] = [
+  blackout,
+  restoreAfterFailover,
+  restoreWithEmptyHost,
+  stopOfFrozenReplica,
   failoverTest,
   killedReplica,
   primaryKilledTwice,

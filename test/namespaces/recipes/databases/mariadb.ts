@@ -4,13 +4,9 @@ import { expect } from 'vitest';
 import { waitFor } from '../../../../tools/lab/deadline.ts';
 import { SERVICE_ADDRESS } from '../../../../tools/lab/topology.ts';
 import { procedureOf } from '../../../documentation/procedures.ts';
-import { runOn } from '../../support/recipes.ts';
 import { type Database, type DatabasePair, RECOVERY_DEADLINE_MS } from './database.ts';
 
 const CLIENT = `mariadb -h ${SERVICE_ADDRESS} -u application -papplication --skip-reconnect --unbuffered -N application`;
-
-/** Lab nodes have the package's directories in `/var`, but not its files. */
-const FRESH_PACKAGE = 'rm -rf /var/lib/mysql; mariadb-install-db --user=mysql --skip-test-db';
 
 const APPLICATION = `CREATE DATABASE application;
 CREATE TABLE application.written (n int PRIMARY KEY);
@@ -18,12 +14,10 @@ GRANT ALL ON application.* TO application IDENTIFIED BY 'application';`;
 
 /** Runs `script` on `node`, and waits for a new error 1236 in the event log and for that error in the status. */
 async function causeError1236(pair: DatabasePair, node: string, script: string): Promise<void> {
-  const before = (await pair.session.status())?.lastEvent ?? 0;
+  const before = (await pair.untilStatus('a status')).lastEvent;
   await pair.ask(node, script);
   await waitFor('error 1236 in the event log', RECOVERY_DEADLINE_MS, async () =>
-    (await pair.session.eventsAfter(before)).some(
-      ({ kind, message }) => kind === 'failure' && message.includes('(1236)'),
-    ),
+    (await pair.eventsAfter(before)).some(({ kind, message }) => kind === 'failure' && message.includes('(1236)')),
   );
   await waitFor('error 1236 in the status', RECOVERY_DEADLINE_MS, async () =>
     (await pair.ask(node, 'nyxctl status')).includes('(1236)'),
@@ -38,11 +32,10 @@ export const mariadb: Database = {
   delayReplica: `mariadb -e 'LOCK TABLES application.written READ; DO SLEEP(15)' >/dev/null 2>&1 &`,
 
   async setUp(pair) {
-    const [first = '', second = ''] = pair.session.nodes;
-    await runOn(pair.session, first, FRESH_PACKAGE);
-    for (const node of pair.session.nodes) await pair.runBlock(node, '90-cluster.cnf');
+    const [first = '', second = ''] = pair.nodes;
+    for (const node of pair.nodes) await pair.runBlock(node, '90-cluster.cnf');
     await pair.runBlock(first, 'CREATE USER');
-    await runOn(pair.session, first, `mariadb -e "${APPLICATION}"`);
+    await pair.run(first, `mariadb -e "${APPLICATION}"`);
     await pair.runBlock(second, 'mariadb-dump', { PRIMARY: first });
     await pair.runLine(first, 'service mariadb stop');
   },
@@ -71,11 +64,5 @@ export const mariadb: Database = {
     // Troubleshooting says that this command does not help, and refers to the recipe for the rest.
     expect(procedureOf('A MariaDB replica fails with error 1236').commands).toEqual(['nyxctl cleanup']);
     await causeError1236(pair, replica, 'nyxctl cleanup');
-  },
-
-  async rebuild(pair, { primary, replica }) {
-    await pair.runLine(replica, 'nyxctl standby NODE');
-    await pair.runBlock(replica, 'mariadb-dump', { PRIMARY: primary });
-    await pair.runLine(replica, 'nyxctl unstandby NODE');
   },
 };

@@ -1,13 +1,10 @@
 /** Connects the PostgreSQL recipe to the test of the recipes. */
-import { DEADLINE_MS } from '../../../../tools/lab/deadline.ts';
+import { POSTGRESQL_VERSION } from '../../../../tools/lab/packages.ts';
 import { SERVICE_ADDRESS } from '../../../../tools/lab/topology.ts';
-import { runOn, withLocalPostgres } from '../../support/recipes.ts';
-import type { Database, DatabasePair, Roles } from './database.ts';
+import type { Database } from './database.ts';
 
 /** Bypasses Debian's wrapper and TLS, which cost more CPU time than the writes. */
-const CLIENT = withLocalPostgres(
-  `/usr/lib/postgresql/15/bin/psql 'host=${SERVICE_ADDRESS} user=application password=application sslmode=disable' -qAt -v ON_ERROR_STOP=1`,
-);
+const CLIENT = `/usr/lib/postgresql/${POSTGRESQL_VERSION}/bin/psql 'host=${SERVICE_ADDRESS} user=application password=application sslmode=disable' -qAt -v ON_ERROR_STOP=1`;
 
 const APPLICATION = `CREATE ROLE application LOGIN PASSWORD 'application';
 CREATE DATABASE application OWNER application;
@@ -15,35 +12,27 @@ CREATE DATABASE application OWNER application;
 SET ROLE application;
 CREATE TABLE written (n int PRIMARY KEY);`;
 
-/** Gives a lab node what a host has: the socket directory and the package's database. */
-const INSTALLED = withLocalPostgres(`cat >/srv/at-boot <<END
-install -d -o postgres -g postgres /run/postgresql
-END
-sh -e /srv/at-boot
-rm -rf /etc/postgresql/15
-pg_createcluster 15 main -- --no-sync >&2`);
-
-async function rebuild(pair: DatabasePair, { replica }: Roles): Promise<void> {
-  await pair.runBlock(replica, 'nyxctl cleanup');
-}
-
 export const postgresql: Database = {
   id: 'postgresql',
   write: `sed 's/.*/INSERT INTO written VALUES (&) RETURNING n;/' | ${CLIENT}`,
   read: `${CLIENT} -c 'SELECT n FROM written'`,
-  kill: withLocalPostgres('kill -KILL "$(head -n 1 /var/lib/postgresql/15/main/postmaster.pid)"'),
+  kill: 'kill -KILL "$(head -n 1 /var/lib/postgresql/*/main/postmaster.pid)"',
+  erase: `cd /var/lib/postgresql/*/; rm -r main; runuser -u postgres -- /usr/lib/postgresql/*/bin/initdb --no-sync main`,
   delayReplica: `runuser -u postgres -- psql -c 'SELECT pg_wal_replay_pause()' -c 'SELECT pg_sleep(15)' -c 'SELECT pg_wal_replay_resume()' >/dev/null 2>&1 &`,
 
+  onDebian13: (page) => page.replaceAll(/\b15\b/g, '17'),
+
+  sortKeyOf: (description) =>
+    description.startsWith('timeline') ? description.replace(/\b[\dA-F]+\b/g, (number) => number.padStart(8, '0')) : '',
+
   async setUp(pair) {
-    const { session } = pair;
-    const [first = '', second = ''] = session.nodes;
-    await Promise.all(session.nodes.map((node) => runOn(session, node, INSTALLED)));
-    await runOn(session, first, withLocalPostgres('pg_ctlcluster 15 main start'));
-    for (const node of session.nodes) await pair.runBlock(node, 'pg_hba.conf');
+    const [first = '', second = ''] = pair.nodes;
+    const [stop = ''] = pair.recipe.text.match(/pg_ctlcluster \d+ main stop/) ?? [];
+    for (const node of pair.nodes) await pair.runBlock(node, 'pg_hba.conf');
     await pair.runBlock(first, 'CREATE ROLE');
-    await runOn(session, first, `runuser -u postgres -- psql -v ON_ERROR_STOP=1 <<'END'\n${APPLICATION}\nEND`);
+    await pair.run(first, `runuser -u postgres -- psql -v ON_ERROR_STOP=1 <<'END'\n${APPLICATION}\nEND`);
     await pair.runBlock(second, 'PRIMARY', { PRIMARY: first });
-    await pair.runLine(first, withLocalPostgres('pg_ctlcluster 15 main stop'));
+    await pair.runLine(first, stop);
   },
 
   async isReplicating(pair, { primary, replica }) {
@@ -58,15 +47,5 @@ export const postgresql: Database = {
     await pair.runLine(primary, 'nyxctl move postgresql');
   },
 
-  async rejoin(pair, roles) {
-    // After an interrupted crash recovery, PAF promotes the standby, and the former primary is already a standby itself.
-    const wasDemoted = (await pair.ask(roles.replica, 'ls /var/lib/postgresql/15/main/standby.signal')) !== '';
-    if (!wasDemoted)
-      await pair.session.untilStatus('a refused start on the former primary', DEADLINE_MS, ({ failures }) =>
-        failures.some(({ node, reason }) => node === roles.replica && reason.includes('needs a new copy')),
-      );
-    await rebuild(pair, roles);
-  },
-
-  rebuild,
+  rejoin: (pair, roles) => pair.rebuild(roles),
 };

@@ -18,9 +18,12 @@ export const redis: Database = {
   write: WRITE,
   read: `${CLIENT} -h ${SERVICE_ADDRESS} smembers written`,
   kill: 'kill -KILL "$(cat /run/redis/redis-server.pid)"',
+  erase: 'rm -r /var/lib/redis/*',
+
+  sortKeyOf: (description) => (description.startsWith('promoted') ? description : ''),
 
   async setUp(pair) {
-    for (const node of pair.session.nodes) await pair.runBlock(node, 'redis.conf');
+    for (const node of pair.nodes) await pair.runBlock(node, 'redis.conf');
   },
 
   async isReplicating(pair, { replica }) {

@@ -1,11 +1,10 @@
 /** A client that keeps writing numbers to a database, and checks that each acknowledged number is still stored. */
-import type { ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
-import type { ClusterSession } from '../../../../tools/lab/cluster-session.ts';
+import type { Readable } from 'node:stream';
+import { text } from 'node:stream/consumers';
 import { waitFor } from '../../../../tools/lab/deadline.ts';
-import { endCommand } from '../../../../tools/lab/lab-client.ts';
 import { CLIENT_NAME } from '../../../../tools/lab/topology.ts';
-import { runOn } from '../../support/recipes.ts';
+import type { HostSite } from '../../host-site.ts';
 import { type Database, RECOVERY_DEADLINE_MS } from './database.ts';
 
 /**
@@ -31,25 +30,26 @@ export interface Tally {
 }
 
 export class Writer {
-  readonly #session: ClusterSession;
+  readonly #site: HostSite;
   readonly #database: Database;
-  readonly #loop: ChildProcess;
   readonly #acknowledged: number[] = [];
   #tallied = 0;
   #lastAtMs: number | null = null;
   #pauseMs = 0;
 
-  private constructor(session: ClusterSession, database: Database, loop: ChildProcess) {
-    this.#session = session;
+  /** The client ends with the site. */
+  constructor(site: HostSite, database: Database) {
+    this.#site = site;
     this.#database = database;
-    this.#loop = loop;
-    if (loop.stdout) createInterface({ input: loop.stdout }).on('line', (line) => this.#record(Number(line)));
+    createInterface({ input: this.#outputOf(LOOP, database.write) }).on('line', (line) => this.#record(Number(line)));
   }
 
-  static async begin(session: ClusterSession, database: Database): Promise<Writer> {
-    const command = ['bash', '-c', LOOP, database.write];
-    const loop = await session.lab.spawnIn(CLIENT_NAME, command, { stdio: ['ignore', 'pipe', 'ignore'] });
-    return new Writer(session, database, loop);
+  #outputOf(...script: readonly string[]): Readable {
+    const { stdout } = this.#site.spawnIn(CLIENT_NAME, ['bash', '-c', ...script], {
+      stdio: ['ignore', 'pipe', 'ignore'],
+    });
+    if (!stdout) throw new Error('the client has no output');
+    return stdout;
   }
 
   #record(number: number): void {
@@ -72,11 +72,7 @@ export class Writer {
     const counts = { acknowledged: expected.length - this.#tallied, pauseMs: this.#pauseMs };
     this.#tallied = expected.length;
     this.#pauseMs = 0;
-    const stored = new Set((await runOn(this.#session, CLIENT_NAME, this.#database.read)).split('\n').map(Number));
+    const stored = new Set((await text(this.#outputOf(this.#database.read))).split('\n').map(Number));
     return { ...counts, lost: expected.filter((number) => !stored.has(number)) };
-  }
-
-  end(): void {
-    endCommand(this.#loop);
   }
 }

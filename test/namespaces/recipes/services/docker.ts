@@ -34,7 +34,7 @@ export function docker(site: HostSite): Service {
   const acknowledged = async (): Promise<string[]> => (await readFile(file, 'utf8')).split('\n').slice(0, -1);
   return {
     async setUp(page, active, idle) {
-      const install = `set -e; rm -rf /var/lib/docker /var/lib/containerd
+      const install = `set -e; systemctl stop docker.socket docker containerd; rm -rf /var/lib/docker /var/lib/containerd
         ${writeCommand('/etc/docker/daemon.json', JSON.stringify(DAEMON))}
         ${writeCommand('/server', SERVER)}
         ${blockWith(page, 'systemctl')}

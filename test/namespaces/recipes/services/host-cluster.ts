@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { inject, onTestFinished } from 'vitest';
 import { DEADLINE_MS } from '../../../../tools/lab/deadline.ts';
 import { BMC_USER, type HostSite } from '../../host-site.ts';
+import type { Recipe } from '../../support/recipes.ts';
 import type { SystemdHost } from '../../systemd-host.ts';
 import { type Cluster, writeCommand } from './service.ts';
 
@@ -26,10 +27,23 @@ const DATA_FILES = `resources:
 `;
 
 /** Keeps a rebooted host out of the cluster, so that the test can tell the effects of its return from those of the reboot. */
-const HOLD = '/etc/hold-boot';
+export const HOLD = '/etc/hold-boot';
 const HOLD_DROP_IN = `[Unit]\nConditionPathExists=!${HOLD}\n`;
 
-const HAS_BOOTED = "systemctl is-system-running | grep -qE 'running|degraded'";
+export const HAS_BOOTED = "systemctl is-system-running | grep -qE 'running|degraded'";
+
+/** Lets a recipe's `apt` commands run unattended, and resolves the names of the nodes, as the recipes require. */
+const PREPARE_HOST = `echo 'APT::Get::Assume-Yes "true"; APT::Get::Upgrade "false"; Dpkg::Use-Pty "false";' >/etc/apt/apt.conf.d/unattended
+  printf '127.0.0.1 localhost\\n192.168.2.121 nyx-primary\\n192.168.2.122 nyx-secondary\\n' >/etc/hosts`;
+
+/** Runs the commands with which a recipe installs its software, on all hosts. */
+export async function installSoftware({ hosts }: HostSite, { installation }: Recipe): Promise<void> {
+  // A copy of this machine has the packages, but not the links that enable their init scripts. systemctl cannot disable those.
+  const [, unit = 'none'] = installation.match(/disable --now (\S+)/) ?? [];
+  const enable = `[ ! -e /etc/init.d/${unit} ] || { update-rc.d -f ${unit} remove; update-rc.d ${unit} defaults; }`;
+  const script = `set -e; export DEBIAN_FRONTEND=noninteractive; ${enable}\n${installation}`;
+  await Promise.all(hosts.map((host) => host.must(script)));
+}
 
 /** Returns the major and minor number of a loop device that lasts for the current test. */
 function createDisk(directory: string): string {
@@ -56,7 +70,8 @@ export async function startOnHosts(site: HostSite, resources: string, prepare: s
     await host.must(copy);
   }
   await site.first.must('nyxctl key generate --out /mnt/shared/cluster.key');
-  const install = `set -e; systemd-sysusers; ${prepare}
+  const install = `set -e; systemd-sysusers; ${PREPARE_HOST}
+    ${prepare}
     install -d -m 700 /etc/nyx/secrets; cp -p /mnt/shared/cluster.key /etc/nyx
     ${writeCommand('/etc/nyx/secrets/bmc', BMC_USER.password, '600')}
     ${writeCommand('/etc/nyx/nyx.yaml', CONFIGURATION + resources)}

@@ -105,7 +105,7 @@ export async function eventsOn<H extends Host>(
 export async function addResources(host: Host, base: string, document: string): Promise<void> {
   const [current, added] = [base, document].map((text) => parse(text));
   const resources = { ...current.resources, ...added.resources };
-  const constraints = [...(current.constraints ?? []), ...added.constraints];
+  const constraints = [...(current.constraints ?? []), ...(added.constraints ?? [])];
   await host.must(writeCommand('/run/next.yaml', stringify({ ...current, resources, constraints })));
   await host.must(`nyxctl config apply /run/next.yaml ${LONG_TIMEOUT}`);
 }

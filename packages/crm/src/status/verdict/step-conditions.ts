@@ -4,6 +4,7 @@ import { type ClusterConfiguration, placedPrimitives, SCORE_INFINITY } from '@ny
 import { nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
 import { joinSentences, listed, memoized, type NyxErrorCode, t, withPeriod } from '@nyx/foundation';
 import { isBanProblem } from './ban-problems.ts';
+import { withDatabaseStep } from './database-steps.ts';
 import type { HealthFacts } from './health-facts.ts';
 import { withPrimaryFirst } from './stale-replica-steps.ts';
 
@@ -11,7 +12,7 @@ import { withPrimaryFirst } from './stale-replica-steps.ts';
 const LIMITS_PLACEMENT: readonly ProblemDraft['kind'][] = ['node', 'standby', 'maintenance', 'resource'];
 
 export const withStepConditions = (facts: HealthFacts, drafts: readonly ProblemDraft[]): readonly ProblemDraft[] => {
-  const problems = drafts.map((draft) => withPrimaryFirst(facts, draft));
+  const problems = drafts.map((draft) => withPrimaryFirst(facts, withDatabaseStep(facts, draft)));
   const blockerOf = blockersIn(facts, problems);
   const caution = returnCaution(facts);
   const suspect =
