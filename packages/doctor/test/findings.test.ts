@@ -622,3 +622,18 @@ it('does not say that a link failure ends in fencing if fencing is disabled', ()
   });
   expect(judge(unfenced).findings.find(({ kind }) => kind === 'single-link')?.message).toContain('can run twice');
 });
+
+it('suggests no HTTP probe for a database, even beside a web server', () => {
+  const { findings } = judge(
+    examined((cluster) => {
+      cluster.document += `resources:
+  db: { promotable: {}, primitive: { agent: "ocf:nyx:redis" } }
+  db-ip: { agent: "ocf:heartbeat:IPaddr2", parameters: { ip: 192.168.2.8 } }
+  page: { agent: "systemd:nginx" }
+constraints: [{ colocate: db-ip, with: promoted db }]`;
+    }),
+  );
+  expect(findings.find(({ kind }) => kind === 'service-unprobed')?.remedy).toMatch(
+    /nyxctl resource set db clients=tcp:\/\/192\.168\.2\.8:PORT$/,
+  );
+});

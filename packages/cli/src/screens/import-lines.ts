@@ -148,9 +148,9 @@ const MISSING_COROSYNC: Entry = {
 };
 
 const suggestionsOf = ({ imported: { isComplete, unprobed } }: ImportReport): readonly Entry[] =>
-  unprobed.slice(0, isComplete ? 1 : 0).map(({ id, host }) => ({
-    heading: 'After the migration, add a client probe: tcp://ADDRESS:PORT, or for a website',
-    message: marked`[[nyxctl resource set ${id} clients=http://${host}/]]`,
+  unprobed.slice(0, isComplete ? 1 : 0).map(({ id, probe }) => ({
+    heading: 'After the migration, add a client probe with the address that clients use',
+    message: marked`[[nyxctl resource set ${id} clients=${probe}]]`,
     details: [],
   }));
 

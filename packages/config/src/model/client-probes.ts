@@ -3,6 +3,8 @@ import type { ClusterConfiguration, ServiceAddress } from './cluster-configurati
 import { floatingAddresses } from './floating-addresses.ts';
 import { serviceLayout } from './service-layout.ts';
 
+const WEB_SERVER = /:(nginx|apache2?|httpd|lighttpd|caddy)(\.service)?$/;
+
 /** A probe usually has no credentials, so a request for them shows that the service works. */
 const UNAUTHORIZED = 401;
 
@@ -14,7 +16,7 @@ export const isSameProbe = (one: ServiceAddress, other: ServiceAddress): boolean
 
 /**
  * Returns the services without a client probe that have a floating address, themselves or in a supporting resource.
- * `host` is that address as it is written in a URL.
+ * `probe` is a value for `clients`. Only a web server gets an HTTP probe; otherwise the operator must fill in `PORT`.
  */
 export function unprobedServices(configuration: ClusterConfiguration) {
   const { services, members } = serviceLayout(configuration);
@@ -22,9 +24,15 @@ export function unprobedServices(configuration: ClusterConfiguration) {
   const serviceIds = new Set(services.map(({ id }) => id));
   return services.flatMap(({ id, parts }) => {
     const own = parts.filter((part) => part === id || !serviceIds.has(part));
-    const resources = own.flatMap((part) => members.get(part) ?? []).map(({ primitive }) => primitive.id);
-    const [first] = floatingAddresses(configuration, resources);
+    const primitives = own.flatMap((part) => members.get(part) ?? []).map(({ primitive }) => primitive);
+    const [first] = floatingAddresses(
+      configuration,
+      primitives.map(({ id }) => id),
+    );
     if (!first || probed.has(id)) return [];
-    return [{ id, host: first.address.includes(':') ? `[${first.address}]` : first.address }];
+    const host = first.address.includes(':') ? `[${first.address}]` : first.address;
+    return [
+      { id, probe: primitives.some(({ agent }) => WEB_SERVER.test(agent)) ? `http://${host}/` : `tcp://${host}:PORT` },
+    ];
   });
 }

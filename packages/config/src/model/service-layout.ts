@@ -7,7 +7,7 @@ import { floatingAddresses } from './floating-addresses.ts';
 /** A top-level resource that clients use, with the resources that it needs. */
 export interface ServiceDefinition {
   readonly id: string;
-  /** Its own primitives, in start order. */
+  /** Its own primitives, in start order. They include the floating addresses of a promotable clone. */
   readonly resources: readonly string[];
   /** The other primitives that it needs, directly or indirectly. */
   readonly dependencies: readonly string[];
@@ -64,12 +64,19 @@ function buildLayout(configuration: ClusterConfiguration): ServiceLayout {
   const idsOf = (top: string): string[] => members.get(top)?.map(({ primitive }) => primitive.id) ?? [];
   const defined = new Map<string, ServiceDefinition>();
   const covered = new Set<string>();
+  const addresses = addressesOfPrimaries(configuration, members, between);
   const define = (id: string): void => {
-    const parts = [...reachable(id, (each) => direct.get(each)?.map(({ needed }) => needed) ?? [])];
+    const own = [id, ...(addresses.get(id) ?? [])];
+    const parts = [...reachable(own, (each) => direct.get(each)?.map(({ needed }) => needed) ?? [])];
     for (const part of parts) covered.add(part);
-    defined.set(id, { id, resources: idsOf(id), dependencies: parts.slice(1).reverse().flatMap(idsOf), parts });
+    const dependencies = parts.slice(own.length).reverse().flatMap(idsOf);
+    defined.set(id, { id, resources: own.flatMap(idsOf), dependencies, parts });
   };
-  const supporting = supportingResources(configuration, members, between);
+  const supporting = new Set([
+    ...supportingResources(configuration, members, between),
+    ...[...addresses.values()].flat(),
+  ]);
+  for (const id of addresses.keys()) supporting.delete(id);
   for (const id of members.keys()) if (!supporting.has(id)) define(id);
   // In a cycle of colocations, every resource supports another.
   for (const id of members.keys()) if (!covered.has(id)) define(id);
@@ -79,8 +86,8 @@ function buildLayout(configuration: ClusterConfiguration): ServiceLayout {
   return { services, members, usersOf, neededBy: Map.groupBy(needs, ({ needed }) => needed) };
 }
 
-function reachable(start: string, next: (id: string) => readonly string[]): ReadonlySet<string> {
-  const found = new Set([start]);
+function reachable(start: readonly string[], next: (id: string) => readonly string[]): ReadonlySet<string> {
+  const found = new Set(start);
   for (const id of found) for (const other of next(id)) found.add(other);
   return found;
 }
@@ -114,6 +121,30 @@ function needsOf(configuration: ClusterConfiguration, members: ServiceLayout['me
   return [...inGroups, ...configuration.constraints.flatMap(ofConstraint)];
 }
 
+/**
+ * Returns the floating addresses of each promotable clone that runs nothing else beside its promoted instance, such as a
+ * database. Clients use the clone there, so the service has the clone's name.
+ */
+function addressesOfPrimaries(
+  configuration: ClusterConfiguration,
+  members: ServiceLayout['members'],
+  needs: readonly Need[],
+): ReadonlyMap<string, readonly string[]> {
+  const addresses = new Set(floatingAddresses(configuration).map(({ resource }) => resource));
+  const published = new Set(configuration.clients.map(({ service }) => service));
+  const colocations = Map.groupBy(
+    needs.filter(({ by }) => by === 'colocation'),
+    ({ needed }) => needed,
+  );
+  const isBareAddress = ({ dependent, acceptsUnpromoted }: Need): boolean =>
+    addresses.has(dependent) && !acceptsUnpromoted && !published.has(dependent) && !colocations.has(dependent);
+  return new Map(
+    [...colocations]
+      .filter(([id, all]) => members.get(id)?.[0]?.clone?.promotion && all.every(isBareAddress))
+      .map(([id, all]) => [id, [...new Set(all.map(({ dependent }) => dependent))]]),
+  );
+}
+
 /** Returns the top-level resources that only serve other resources on the same node, such as a disk. */
 function supportingResources(
   configuration: ClusterConfiguration,
@@ -128,7 +159,7 @@ function supportingResources(
   const onlySupports = ([id, own]: readonly [string, readonly PlacedPrimitive[]]): boolean => {
     const dependents = colocatedWith(id).map((each) => members.get(each) ?? []);
     if (dependents.length === 0 || published.has(id)) return false;
-    const local = reachable(id, colocatedWith);
+    const local = reachable([id], colocatedWith);
     if (users.get(id)?.some(({ dependent }) => !local.has(dependent))) return false;
     if (own[0]?.clone) return true;
     if (own.length > 1 && own.some(({ primitive }) => addresses.has(primitive.id))) return false;

@@ -11,6 +11,7 @@ import {
   namesInState,
   type PlacedPrimitive,
   placedPrimitives,
+  primitiveOf,
   serviceLayout,
   topLevelOf,
   withoutNumber,
@@ -252,7 +253,11 @@ export function assessResources(view: ServiceView, model: ClusterModel): Readonl
     const { promotedOn = [], activeOn = [] } = activities.get(tops.get(id)?.[0]?.primitive.id ?? '') ?? {};
     return promotedOn.length > 0 ? promotedOn : activeOn;
   };
-  const all = new Map([...tops].map(([id, members]) => [id, assess(id, members)]));
+  // A service can include another top-level resource, such as the floating address of a database.
+  const included = new Map(
+    services.map(({ id, resources }) => [id, resources.flatMap((each) => primitiveOf(configuration, each) ?? [])]),
+  );
+  const all = new Map([...tops].map(([id, members]) => [id, assess(id, included.get(id) ?? members)]));
   for (const [id, assessment] of all) if (probed.has(id)) all.set(id, withProbe(view, id, assessment, placesOf(id)));
   for (const [id, own] of all) {
     const isProven =

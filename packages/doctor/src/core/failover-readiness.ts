@@ -296,7 +296,7 @@ const serviceUnprobed: FindingKind = {
       {
         nodes: [],
         message: t`no client probe checks the floating address of ${listed(services.map(({ id }) => id))}, so the status does not show whether clients get a response`,
-        remedy: t`Add a probe with an HTTP URL or tcp://ADDRESS:PORT, for example: [[nyxctl resource set ${first.id} clients=http://${first.host}/]]`,
+        remedy: t`Add a probe with the address that clients use, for example: [[nyxctl resource set ${first.id} clients=${first.probe}]]`,
       },
     ];
   },

@@ -60,3 +60,11 @@ it('a database without a known primary shows the data of each node, and how to c
   expect(step()?.text).toMatch(/node-1 has “timeline 2”\. node-2 has not described its data/);
   expect(step()?.text).toMatch(/--name data-chosen --update NODE.*nyxctl cleanup data$/);
 });
+
+it.each(['data', 'data-ip'])('the outage has the name of the database if %s cannot start', (resource) => {
+  const { scene, status } = started(new RegExp(`start ${resource} node`), 1);
+  expect(status().services).toMatchObject([{ id: 'data', state: 'down', addresses: ['192.0.2.7'] }]);
+  expect(status().verdict.headline).toBe('data is down.');
+  scene.runUntil(() => scene.alerts.length > 0, 600_000, 'an alert');
+  expect(scene.alerts[0]).toMatch(/\bdata is down/);
+});

@@ -117,7 +117,7 @@ function serviceStatus(
     availability === 'stopped' && !first && !assessment?.isNew && !assessment?.stopped.get(id)?.isRetired;
   const missing = parts.filter((part) => {
     const needed = assessments.get(part);
-    return part !== id && needed && outageCondition(needed) !== null;
+    return part !== id && !resources.includes(part) && needed && outageCondition(needed) !== null;
   });
   const lacksDependency = missing.length > 0 && (availability === 'down' || availability === 'unknown');
   const cause = joinSentences([lacksDependency ? t`It depends on ${listed(missing)}.` : null, serviceCause(first)]);
