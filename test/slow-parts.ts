@@ -35,7 +35,7 @@ export const MINUTES: Readonly<Record<string, number>> = {
   [inLab('recipes/recipes')]: 2,
   [inLab('failover/clones')]: 2,
   [inLab('operation/report')]: 2,
-  [inLab('packaging/package-metadata')]: 2,
+  [inLab('packaging/package-metadata')]: 3,
   [inLab('systemd/unit-stops')]: 2,
   [inLab('operation/former-node')]: 2,
   [inLab('witness/witness-stores')]: 2,

@@ -4,19 +4,28 @@
  *
  * Usage: `node deploy/build/licenses.ts NODE_DIRECTORY METAFILE.json... PACKAGE_DIRECTORY...`
  *
- * METAFILE is the output of `esbuild --metafile`. Fails if a package declares no license.
+ * METAFILE is the output of `esbuild --metafile`. Fails if a package has no license text, neither its own nor one in
+ * `deploy/licenses`.
  */
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { bundledPackages } from './bundled-packages.ts';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { bundledPackages, type Package } from './bundled-packages.ts';
 import { runtimeAt } from './runtime.ts';
 
 const [nodeDirectory = '', ...paths] = process.argv.slice(2);
 const node = { directory: nodeDirectory, name: 'Node.js', version: runtimeAt(nodeDirectory).version, license: 'MIT' };
 
-for (const { directory, name, version, license } of [node, ...bundledPackages(paths)]) {
-  const files = readdirSync(directory).filter((file) => /^(?:licen[cs]e|copying)/iu.test(file));
-  if (license === undefined && files.length === 0) throw new Error(`${name} ${version} declares no license`);
-  const text = files.map((file) => readFileSync(join(directory, file), 'utf8').trim()).join('\n\n');
-  process.stdout.write(`${'='.repeat(80)}\n${name} ${version} (${license ?? 'see below'})\n\n${text}\n\n`);
+/** Returns the package's license files, or else its file in `deploy/licenses`, which npm packages for each CPU share. */
+function licenseText({ directory, name, version }: Package): string {
+  const own = readdirSync(directory).filter((file) => /^(?:licen[cs]e|copying)/iu.test(file));
+  const kept = join(import.meta.dirname, '../licenses', `${basename(name).replace(/-linux-\w+$/u, '')}.txt`);
+  const files = own.length > 0 ? own.map((file) => join(directory, file)) : [kept].filter(existsSync);
+  const text = files.map((file) => readFileSync(file, 'utf8').trim()).join('\n\n');
+  if (text.trim() !== '') return text;
+  throw new Error(`${name} ${version} has no license text. Copy it from the library's source to ${files[0] ?? kept}.`);
+}
+
+for (const each of [node, ...bundledPackages(paths)]) {
+  const heading = `${each.name} ${each.version} (${each.license ?? 'see below'})`;
+  process.stdout.write(`${'='.repeat(80)}\n${heading}\n\n${licenseText(each)}\n\n`);
 }

@@ -88,11 +88,7 @@ describe('the candidate', SLOW, () => {
   });
 
   it('has a witness package without errors or warnings in lintian', async () => {
-    // Debian's own archive does not accept zstd, but dpkg does since Debian 12.
-    await shell(
-      'lintian --fail-on error,warning --suppress-tags=malformed-deb-archive nyx-witness_*.deb >&2',
-      directory,
-    );
+    await shell('lintian --fail-on error,warning nyx-witness_*.deb >&2', directory);
   });
 });
 

@@ -1,4 +1,4 @@
-/** Tests which publishers and runtimes a release refuses. `pnpm e2e release` tests the releases that it accepts. */
+/** Tests which publishers, runtimes and libraries a release refuses. `pnpm e2e release` tests the releases that it accepts. */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -24,6 +24,32 @@ describe('the publisher', () => {
     ['Security-Contact', ' s@example.org', ''],
   ])('is refused for its %s if %j becomes %j', (field, valid, invalid) => {
     expect(() => publishedUrl(COMPLETE.replace(valid, invalid))).toThrow(new RegExp(`commit:\n  ${field}: .*$`));
+  });
+});
+
+describe('a bundled library', () => {
+  /** Returns the licenses of a package that has this library. `prepare` runs in the library's directory. */
+  function licensesWith(name: string, prepare: string): string {
+    const cwd = mkdtempSync(join(tmpdir(), 'nyx-licenses-'));
+    onTestFinished(() => rmSync(cwd, { recursive: true }));
+    const script = `mkdir node && echo '{}' >node/runtime.json && echo text >node/LICENSE
+      echo '{ "inputs": {} }' >bundle.json
+      echo '{ "name": "${name}", "version": "1.0.0", "license": "MIT" }' >package.json
+      ${prepare}
+      "$0" "$1" node bundle.json .`;
+    const program = join(import.meta.dirname, '../../deploy/build/licenses.ts');
+    return execFileSync('sh', ['-euc', script, process.execPath, program], { cwd, encoding: 'utf8', stdio: 'pipe' });
+  }
+
+  it.each([
+    ['no license file', ''],
+    ['an empty license file', 'echo >LICENSE'],
+  ])('with %s fails the build', (_, prepare) => {
+    expect(() => licensesWith('library', prepare)).toThrow('library 1.0.0 has no license text');
+  });
+
+  it('without a license file gets the text from deploy/licenses, also on another architecture', () => {
+    expect(licensesWith('@koromix/koffi-linux-arm64', '')).toContain('Permission is hereby granted');
   });
 });
 

@@ -28,20 +28,14 @@ async function resolveAmong(agentPackages: readonly string[]): Promise<readonly 
 }
 
 describe.skipIf(reason !== null)('the Debian package', { timeout: BUILD_DEADLINE_MS }, () => {
-  it('has no errors or warnings in lintian', async () => {
-    // Only the tests' build is uncompressed.
-    const expected = '--suppress-tags=uses-no-compression-for-control-tarball,uses-no-compression-for-data-tarball';
+  it('has no errors or warnings in lintian, with the compression that ships', async () => {
     // lintian leaves files in its temporary directory.
     const scratch = mkdtempSync(join(tmpdir(), 'nyx-lintian-'));
     onTestFinished(() => rmSync(scratch, { recursive: true }));
-    const { status, stdout, stderr } = await runCommand('env', [
-      `TMPDIR=${scratch}`,
-      'lintian',
-      '--fail-on',
-      'error,warning',
-      expected,
-      currentPackage(),
-    ]);
+    // The package of the other tests is not compressed.
+    await requireCommand('env', [`NYX_OUTPUT=${scratch}`, join(import.meta.dirname, '../../../deploy/package')]);
+    const lintian = 'TMPDIR="$0" lintian --fail-on error,warning "$0"/nyx-cluster_*.deb';
+    const { status, stdout, stderr } = await runCommand('sh', ['-c', lintian, scratch]);
     expect(status, stdout + stderr).toBe(0);
   });
 
