@@ -1,6 +1,6 @@
 /** Provides another commit of this repository to the programs that compare two builds. */
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 export const REPOSITORY = join(import.meta.dirname, '..', '..');
@@ -13,12 +13,28 @@ export function exit(status: number, message: string): never {
   process.exit(status);
 }
 
-export function commitNamed(name: string): string {
+export const PIN_FILE = join(import.meta.dirname, 'pinned-commit');
+
+/** Returns the hash of a commit, or `null` if this tree lacks it, or is not a repository. */
+function findCommit(name: string): string | null {
+  if (!existsSync(join(REPOSITORY, '.git'))) return null;
   try {
     return git('rev-parse', '--verify', '--quiet', `${name}^{commit}`);
   } catch {
-    return exit(2, `This repository has no commit ${name}. If the clone is shallow, run: git fetch --unshallow`);
+    return null;
   }
+}
+
+export const commitNamed = (name: string): string =>
+  findCommit(name) ??
+  exit(2, `This repository has no commit ${name}. If the clone is shallow, run: git fetch --unshallow`);
+
+/** Returns the named commit, or by default the pinned one. If that is missing, exits with 3, which counts as skipped. */
+export function commitToCompare(name: string | undefined): string {
+  if (name !== undefined) return commitNamed(name);
+  const pinned = readFileSync(PIN_FILE, 'utf8').trim();
+  const advice = 'In a shallow clone, run: git fetch --unshallow. In a new repository, run: pnpm compare build --pin';
+  return findCommit(pinned) ?? exit(3, `Skipped: the pinned commit ${pinned.slice(0, 8)} is missing. ${advice}`);
 }
 
 /** Returns a directory with the sources of `commit`, and with the dependencies of its own lock file. */

@@ -1,10 +1,9 @@
 /** `pnpm compare build`: runs simulated histories through the working tree and another commit, and compares their safety data. */
 import { spawnSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { filesOf } from '../suites.ts';
-import { checkOut, commitNamed, exit, git, REPOSITORY } from './checkout.ts';
+import { checkOut, commitNamed, commitToCompare, exit, git, PIN_FILE, REPOSITORY } from './checkout.ts';
 import { BASELINE_FILE, currentSchemas } from './schema-baseline.ts';
 
 const HELP = `pnpm compare build [OPTION...] [COMMIT]: check that the working tree can share a cluster with COMMIT
@@ -17,7 +16,7 @@ safety data. The default is the commit in test/other-build/pinned-commit.
   --accept      Compare nothing, and write the current schemas to the baseline
   --pin         Compare nothing, and make COMMIT the default (default: HEAD)
 
-Exit status: 0 the builds agree, 1 they differ or a test fails, 2 usage error.
+Exit status: 0 the builds agree, 1 they differ or a test fails, 2 usage error, 3 the pinned commit is missing.
 `;
 
 const ADVICE = `
@@ -26,7 +25,6 @@ If the builds differ, a cluster that has both would freeze.
 - Until 1.0 is released, commit the change, and run: pnpm compare build --pin
 - After 1.0, the change needs a feature level. See docs/internals/crm/feature-levels.md.`;
 
-const PIN_FILE = join(import.meta.dirname, 'pinned-commit');
 const SCENES = 'packages/simulator/test/replay/replay.test.ts';
 /** Each gets fresh seeds, besides the fully random clusters. */
 const SCENARIOS = ['witness', 'settings', 'shapes', 'recoveries', 'migrations'];
@@ -89,5 +87,4 @@ const { values, positionals } = readOptions();
 if (values.help) exit(0, HELP);
 if (values.accept) writeFileSync(BASELINE_FILE, currentSchemas());
 if (values.pin) writeFileSync(PIN_FILE, `${commitNamed(positionals[0] ?? 'HEAD')}\n`);
-if (!values.accept && !values.pin)
-  compareWith(commitNamed(positionals[0] ?? readFileSync(PIN_FILE, 'utf8').trim()), values);
+if (!values.accept && !values.pin) compareWith(commitToCompare(positionals[0]), values);

@@ -22,14 +22,13 @@ import { OtherBuild } from '../../packages/scheduler/tools/outcomes/other-build.
 import { Relations } from '../../packages/scheduler/tools/outcomes/relations.ts';
 import { describeSteps } from '../../packages/scheduler/tools/outcomes/step.ts';
 import { outlineOf } from '../../packages/scheduler/tools/recorded/outline.ts';
-import { checkOut, commitNamed, exit, REPOSITORY } from './checkout.ts';
-
-const DEFAULT_COMMIT = '5d11e550';
+import { checkOut, commitToCompare, exit, REPOSITORY } from './checkout.ts';
 
 const HELP = `pnpm compare plans [OPTION...] [COMMIT]: compare the working tree's scheduler with that of COMMIT
 
 Compares outcomes, waits and what agents get, on generated clusters and on the conformance cases in NYX_TEST_CASES.
-Prints each kind of difference with its inputs. The default is ${DEFAULT_COMMIT}. Its answers are kept in .cache/plans.
+Prints each kind of difference with its inputs. The default is the commit in test/other-build/pinned-commit.
+Its answers are kept in .cache/plans.
 
   --checkout DIR   Use this checkout instead of COMMIT
   --seeds N        The number of generated clusters (default: 2000)
@@ -44,7 +43,7 @@ Show one input, with both summaries, the differences and this build's first plan
   --shrink         First reduce the input, while it keeps its first kind of difference
   --write FILE     Write the CIB
 
-Exit status: 0 no fault, 1 a fault such as other fenced nodes or a lost wait, 2 usage error.
+Exit status: 0 no fault, 1 a fault such as other fenced nodes or a lost wait, 2 usage error, 3 the pinned commit is missing.
 See docs/internals/scheduler/comparisons.md.`;
 
 function readOptions() {
@@ -68,7 +67,7 @@ function numberOf(option: 'seeds' | 'from' | 'names' | 'seed', byDefault = 0): n
 
 const selected = new RegExp(values.kind ?? '');
 const other = new OtherBuild(
-  resolve(values.checkout ?? checkOut(commitNamed(positionals[0] ?? DEFAULT_COMMIT))),
+  resolve(values.checkout ?? checkOut(commitToCompare(positionals[0]))),
   join(REPOSITORY, '.cache', 'plans'),
 );
 

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Follows "Try it" in the README as a newcomer would: installs npm on a small Debian, and runs the README's two commands in a
+# Follows "Try it" in the README as a newcomer would: installs npm and git on a small Debian, and runs the README's two commands in a
 # fresh clone of HEAD. Exits with 0 if they pass, with 3 without root or mmdebstrap, and otherwise with another status.
 #
 #   fresh-clone.sh RELEASE [COMMAND]

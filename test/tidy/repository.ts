@@ -1,18 +1,31 @@
 /** Lists the files of the repository: tracked files, and untracked files that git does not ignore. */
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { parseSource, type RepositoryFile, type SourceFile } from './source-file.ts';
 
 export const ROOT = join(import.meta.dirname, '../..');
 
+const LIST = ['ls-files', '-z', '--cached', '--others', '--exclude-standard'];
+
+const git = (...words: string[]): string =>
+  execFileSync('git', words, { cwd: ROOT, encoding: 'utf8', maxBuffer: 64 * 1024 * 1024 });
+
+/** An unpacked archive has no `.git`. An empty repository elsewhere lets git apply `.gitignore` to it. */
+function listFiles(): string {
+  if (existsSync(join(ROOT, '.git'))) return git(...LIST);
+  const empty = mkdtempSync(join(tmpdir(), 'nyx-git-'));
+  try {
+    git('init', '--quiet', '--bare', empty);
+    return git('--git-dir', empty, '--work-tree', ROOT, ...LIST);
+  } finally {
+    rmSync(empty, { recursive: true });
+  }
+}
+
 export function repositoryFiles(): readonly RepositoryFile[] {
-  const listed = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], {
-    cwd: ROOT,
-    encoding: 'utf8',
-    maxBuffer: 64 * 1024 * 1024,
-  });
-  return [...new Set(listed.split('\0'))]
+  return [...new Set(listFiles().split('\0'))]
     .filter((path) => path !== '')
     .sort()
     .flatMap((path) => {
