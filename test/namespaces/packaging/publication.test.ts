@@ -1,9 +1,10 @@
-/** Checks that this tree works without its Git history. */
+/** Checks that this tree works without its Git history, and runs the commands that publish it as a new repository. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { requireCommand, runCommand } from '../../../tools/lab/system-command.ts';
+import { pageAt } from '../../documentation/command-lines.ts';
 import { ROOT } from '../../tidy/repository.ts';
 
 const work = mkdtempSync(join(tmpdir(), 'nyx-publication-'));
@@ -53,5 +54,31 @@ describe('a repository with one commit', { timeout: DEADLINE_MS }, () => {
   it('lists the same steps of CI as this one', async () => {
     const steps = '.ci/run --list | cut -f 2- | tr -d 0-9';
     expect(await shell('tree', steps)).toBe(await shell('.', `cd '${ROOT}' && ${steps}`));
+  });
+});
+
+describe('the public repository of releasing.md', { timeout: DEADLINE_MS }, () => {
+  const inPublic = (script: string): Promise<string> => shell('nyx-public', script);
+
+  beforeAll(async () => {
+    const [, section = ''] = pageAt('docs/internals/releasing.md').split('\n## Create the public repository\n');
+    await shell('tree', section.match(/^ {7}.+/gm)?.join('\n') ?? expect.unreachable());
+  }, DEADLINE_MS);
+
+  it('has the whole tree, with changes only to the READMEs and the pin', async () => {
+    const files = "git ls-tree -r HEAD | grep -vE '\t(README(.ja)?.md|test/other-build/pinned-commit)$'";
+    expect(await inPublic(files)).toBe(await shell('tree', files));
+    expect(await inPublic('git status --porcelain')).toBe('');
+  });
+
+  it('compares with its own first commit', async () => {
+    expect(await inPublic('cat test/other-build/pinned-commit')).toBe(await inPublic('git rev-list HEAD~'));
+  });
+
+  it.each([
+    ['README.md', /The unpublished history has .*\n.* This repository does not contain it\.\n/],
+    ['README.ja.md', /非公開の履歴には.*\n +このリポジトリには含まれていません。\n/],
+  ])('says in %s that it lacks the earlier scheduler', async (page, limit) => {
+    expect(await inPublic(`cat ${page}`)).toMatch(limit);
   });
 });
