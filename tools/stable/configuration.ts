@@ -8,7 +8,7 @@ import { ABSENT, type Lines } from './baseline.ts';
 export const CONFIGURATION_SCHEMA = schemaNode(DocumentSchema);
 
 /** Every kind of resource has the same schema under these keys, so the baseline lists it once. */
-const SHARED_SECTIONS = ['operations', 'when'];
+const SHARED_SECTIONS = ['operations'];
 
 const isStable = (schema: SchemaNode): boolean =>
   !('not' in schema) && !('description' in schema && /\bExperimental\b/.test(String(schema.description)));
@@ -59,7 +59,6 @@ const sampleDocument = (): DocumentValue => ({
     { separate: 'PRIMITIVE', from: 'PROMOTABLE' },
     { order: ['CLONE', 'PRIMITIVE'] },
   ],
-  placement: { health: { strategy: 'progressive' } },
   options: {},
   defaults: {},
   alerts: { ALERT: { to: 'webhook', webhook: 'https://chat' } },

@@ -486,11 +486,14 @@ const sections = {
   ),
   placement: Type.Optional(
     Mapping(Placement.properties, {
-      description: 'Cluster-wide settings for choosing the nodes that resources run on.',
+      description: 'Cluster-wide settings for choosing the nodes that resources run on. Experimental.',
     }),
   ),
   'time-zone': Type.Optional(
-    Text('time-zone', 'The time zone of all time conditions, as an IANA name such as `Asia/Tokyo`. Default: UTC.'),
+    Text(
+      'time-zone',
+      'The time zone of all time conditions, as an IANA name such as `Asia/Tokyo`. Default: UTC. Experimental.',
+    ),
   ),
   maintenance: Flag('Cluster-wide maintenance mode. If true, no resource is started, stopped or monitored.'),
   observing: Type.Optional(

@@ -148,7 +148,8 @@ const META_OPTIONS = {
   builtIn: option('builtIn', {
     key: 'built-in',
     schema: Type.Boolean({
-      description: "If false, the agent's script runs even if Nyx has a built-in implementation. Default: true.",
+      description:
+        "If false, the agent's script runs even if Nyx has a built-in implementation. Default: true. Experimental.",
     }),
     ...UNCHANGED,
     when: () => t`Move this setting out of \`when\`. It cannot vary with time.`,
@@ -189,7 +190,7 @@ export const meta = {
     Entries(
       'time-condition',
       Timed,
-      'Time-dependent overrides, by condition, such as `{ weekdays 6: { stickiness: 0 } }`. If several match, the last one wins.',
+      'Time-dependent overrides, by condition, such as `{ weekdays 6: { stickiness: 0 } }`. If several match, the last one wins. Experimental.',
     ),
   ),
 } satisfies Record<Options[MetaName]['key'] | 'when', TSchema>;
