@@ -307,7 +307,7 @@ describe('explanations for blocked resources', () => {
     const { state } = cluster.core('node-2');
     expect(state.blocked).toHaveLength(GROUP.length);
     for (const { why } of state.blocked)
-      expect(renderPhrase(why)).toMatch(/^it may be running on node-1, .*nyxctl recover$/);
+      expect(renderPhrase(why)).toMatch(/^it may be running on node-1, .* is powered off$/);
   });
 
   it('name a failure that keeps a resource off a node', () => {
