@@ -4,8 +4,7 @@
  * The plan without any optional move shows what can start without one. A move waits only for actions of that plan, so each wait ends.
  */
 
-import type { ConstrainedCluster } from './compile/constraints.ts';
-import type { ObservedCluster } from './observe/observe.ts';
+import type { ConstrainedCluster, ObservedCluster } from './observe/observe.ts';
 import type { OptionalMove, Site } from './place/optional-moves.ts';
 import { type Placed, place } from './place/place.ts';
 import type { GraphAction, PostponedMove, Schedule } from './plan/schedule.ts';

@@ -3,14 +3,15 @@
  * their views of the result. One that names an unknown resource has no effect.
  */
 
-import type { ObservedCluster } from '../observe/observe.ts';
 import { type Affinity, affinitiesOf } from './affinities.ts';
-import { compileLocations, type LocationsByNode } from './locations.ts';
+import type { CompiledModel } from './compile.ts';
+import { compileLocations, type LocationsByNode, type Nodes } from './locations.ts';
 import { resolveNames } from './names.ts';
 import { resolveColocation, resolveOrder } from './pairs.ts';
 import { type Relations, relationsOf } from './relations.ts';
+import type { Slot } from './slot.ts';
 
-interface CompiledConstraints {
+export interface CompiledConstraints {
   /** By the ID that their constraints name: that of a primitive, a group or a clone. */
   readonly locations: ReadonlyMap<string, LocationsByNode>;
   /** What draws the resources together, or apart. */
@@ -19,12 +20,16 @@ interface CompiledConstraints {
   readonly relations: Relations;
 }
 
-export interface ConstrainedCluster extends ObservedCluster {
-  readonly constraints: CompiledConstraints;
+/** The history decides which clone instances exist, and which slots are managed. So the constraints are compiled after the observation. */
+interface Observed extends CompiledModel {
+  readonly slots: readonly Slot[];
+  readonly observation: { readonly nodes: Nodes; readonly slots: ReadonlyMap<string, Pick<Slot, 'control'>> };
 }
 
-/** This follows the observation, because the history decides which clone instances exist, and which slots are managed. */
-export function compileConstraints(cluster: ObservedCluster): ConstrainedCluster {
+/** Returns the cluster with its compiled constraints. */
+export function compileConstraints<Cluster extends Observed>(
+  cluster: Cluster,
+): Cluster & { constraints: CompiledConstraints } {
   const { model, resources, slots, observation } = cluster;
   const names = resolveNames(resources, slots);
   const colocations = model.constraints.colocations.flatMap((each) => resolveColocation(each, names));

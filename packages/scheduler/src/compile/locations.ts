@@ -20,7 +20,7 @@ export interface Location {
 export type LocationsByNode = ReadonlyMap<string, readonly Location[]>;
 
 type Attributes = ReadonlyMap<string, string>;
-type Nodes = ReadonlyMap<string, { readonly attributes: Attributes }>;
+export type Nodes = ReadonlyMap<string, { readonly attributes: Attributes }>;
 
 /** Returns the locations by the ID that their constraints name: that of a primitive, a group or a clone. */
 export function compileLocations(

@@ -1,6 +1,7 @@
 /** The second stage of the scheduler: observes the slots and the nodes. */
 
 import { type CompiledModel, compile } from '../compile/compile.ts';
+import type { CompiledConstraints } from '../compile/constraints.ts';
 import { isFenceDevice } from '../compile/settings.ts';
 import type { Slot } from '../compile/slot.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
@@ -18,6 +19,11 @@ export interface ObservedCluster extends CompiledModel {
   /** In configuration order. The members of a group, and the slots of a clone instance, are adjacent. Removed slots come last. */
   readonly slots: readonly Slot[];
   readonly observation: Observation;
+}
+
+/** The input of the placement. */
+export interface ConstrainedCluster extends ObservedCluster {
+  readonly constraints: CompiledConstraints;
 }
 
 export function observe(compiled: CompiledModel): ObservedCluster {

@@ -4,7 +4,7 @@
  * Whether a start can happen yet is a matter of the sequence. So is quorum, except that a frozen partition keeps its promotions.
  */
 
-import type { ConstrainedCluster } from '../compile/constraints.ts';
+import type { ConstrainedCluster } from '../observe/observe.ts';
 import { Allocation, type Position } from './allocation.ts';
 import { type Choice, choiceOf } from './candidates.ts';
 import { Decider } from './decide.ts';
