@@ -18,7 +18,7 @@ it('the advised cleanup of a blocked stop warns that the waiting stops follow', 
   cluster.ask('node-2', { type: 'standby', nodes: ['node-1'], stopServices: true });
   cluster.runFor(12_000);
   expect(cleanupsIn(cluster)).not.toEqual([]);
-  for (const { text } of cleanupsIn(cluster)) expect(text).toContain('recoveries can interrupt');
+  for (const { text } of cleanupsIn(cluster)) expect(text).toContain('which can interrupt a service');
 });
 
 it('the advised cleanup of a failure lifts no ban on another node', () => {
