@@ -61,8 +61,11 @@ function* testsOf(comparison: Comparison): Generator<Test> {
     yield* preferenceTests(comparison, 'must-stay', ({ kind, score }) => kind === 'stickiness' && score >= INFINITY);
   }
   if (placeable.perNode > 1) yield own('spread', ({ fit }) => -siblingCount(context, placeable, unit, fit.node));
-  if (hasStrong) yield* preferenceTests(comparison, 'must-prefer', isMustPrefer);
+  const mustPrefer = hasStrong ? [...preferenceTests(comparison, 'must-prefer', isMustPrefer)] : [];
+  yield* mustPrefer.filter(({ influence }) => influence !== 'other');
   for (const test of losses) if (test.criterion === 'others') yield test;
+  // The preference of a separated service must not keep that service from running.
+  yield* mustPrefer.filter(({ influence }) => influence === 'other');
   yield own(
     'score',
     total(({ weighed }) => weighed),
@@ -196,9 +199,9 @@ function* preferenceTests(
   criterion: Criterion,
   counts: (each: Preference) => boolean,
 ) {
-  for (const [index, { placeable }] of affected.entries()) {
+  for (const [index, { placeable, influence }] of affected.entries()) {
     const measure = ofOutcome(index, ({ weighed }) => Number(weighed.some(counts)));
-    if (forecasts.some(measure)) yield { criterion, resource: placeable.id, measure };
+    if (forecasts.some(measure)) yield { criterion, resource: placeable.id, measure, influence };
   }
 }
 

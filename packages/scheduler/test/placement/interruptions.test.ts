@@ -114,6 +114,15 @@ check('a separated resource of higher priority', [
     'batch ip | shop',
   ],
   [
+    'gets room although its own volume must prefer the node that it cannot use',
+    {
+      resources: ['batch', 'disk', ranked('shop', 100)],
+      now: 'disk | batch',
+      constraints: [separate('shop', 'batch'), colocate('shop', 'disk'), ban('shop', 'n1'), locate('disk', 'n1', MUST)],
+    },
+    'batch | disk shop',
+  ],
+  [
     'is not displaced to make room for a third one of lower priority',
     plus({ ...GUARDED, resources: [...GUARDED.resources, 'tool'] }, separate('tool', 'batch'), ban('tool', 'n1')),
     'shop | batch',
