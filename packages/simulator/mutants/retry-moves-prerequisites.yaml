@@ -6,3 +6,9 @@ edits:
       return added.some(({ kind }) => INTERRUPTIONS.includes(kind)) ? 'interruption' : null;
     replace: |
       return null;
+  # The scheduler would also keep them in place.
+  - file: packages/scheduler/src/place/retries.ts
+    find: |
+      attempts.length > 0
+    replace: |
+      false

@@ -1,0 +1,8 @@
+description: A retry is made although its success would displace a working service.
+caught-by: --cluster --scenario sites --seeds 30 --from 61
+edits:
+  - file: packages/crm/src/dc/planning/retry-trials.ts
+    find: |
+      return added.some(({ kind }) => INTERRUPTIONS.includes(kind)) ? 'interruption' : null;
+    replace: |
+      return null;
