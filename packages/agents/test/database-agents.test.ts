@@ -128,7 +128,8 @@ describe.runIf(hasDebianAgent('pgsqlms'))('ocf:nyx:pgsqlms with PAF', () => {
     return agentWith('pgsqlms', { ...settings(REQUIRED.pgsqlms), system_user: userInfo().username });
   }
 
-  test('a setting that PAF rejects fails neither a probe nor a stop', async () => {
+  // The start reads the control file with the groups of the database's user, which only root can take.
+  test.runIf(process.getuid?.() === 0)('a setting that PAF rejects fails neither a probe nor a stop', async () => {
     await expectRefusal(installedAgent({ crm_resource: 'false' }), OCF_EXIT.notInstalled, 'notify=true');
   });
 
