@@ -44,7 +44,7 @@ function waitsOf(cluster: ObservedCluster, eager: Plan, patient: Plan): (move: O
   const siteOf = (each: Pick<GraphAction, 'resource' | 'node'>): string =>
     keyOf({ resource: topOf(each), node: each.node ?? '' });
 
-  const preparations = unaffectedBy(eager, preparationsIn(cluster, patient));
+  const preparations = unaffectedBy(eager, preparationsIn(cluster, patient, eager));
   const promising = new Map([...preparations].filter(([, each]) => isPromising(cluster, each)));
   const onSite = Map.groupBy(preparations.values(), siteOf);
   const anywhere = Map.groupBy(promising.values(), topOf);
@@ -73,16 +73,27 @@ function waitsOf(cluster: ObservedCluster, eager: Plan, patient: Plan): (move: O
   };
 }
 
-/** Returns the actions of the plan that a move can wait for, by their IDs. */
-function preparationsIn({ slots, observation }: ObservedCluster, { graph }: Plan): ReadonlyMap<string, Awaited> {
+/** Identifies an action in all plans. Its ID does not, because two plans can number the instances of a clone differently. */
+const workOf = ({ kind, recordedAs, node, intervalMs }: GraphAction): string =>
+  `${kind} ${recordedAs} ${node} ${intervalMs}`;
+
+/** Returns the actions of `patient` that a move can wait for, by their IDs in `eager` if that plan has them too. */
+function preparationsIn(
+  { slots, observation }: ObservedCluster,
+  patient: Plan,
+  eager: Plan,
+): ReadonlyMap<string, Awaited> {
+  const ids = new Map(eager.graph.actions.map((action) => [workOf(action), action.id]));
   const scored = new Set(
     slots
       .filter(({ instance }) => instance?.clone.isPromotable && instance.clone.hasPromotionScores)
       .map(({ id }) => id),
   );
   const preparations = new Map<string, Awaited>();
-  for (const { id, kind, resource, node } of graph.actions) {
+  for (const action of patient.graph.actions) {
+    const { kind, resource, node } = action;
     if (node === null) continue;
+    const id = ids.get(workOf(action)) ?? workOf(action);
     if (kind === 'probe' || kind === 'start' || kind === 'promote' || kind === 'fence')
       preparations.set(id, { event: kind, resource, node });
     // A recurring monitor is in the plan until its first result. An agent that has set no score by then may never do so.

@@ -3,6 +3,6 @@ caught-by: --cluster --scenario sites --seeds 30 --from 5
 edits:
   - file: packages/scheduler/src/place/affected.ts
     find: |
-      !ofReplicas.has(placeable)
+      !unheard.has(placeable)
     replace: |
       true

@@ -3,7 +3,7 @@
 import { INFINITY } from '../model/score.ts';
 import { type Context, promotableOn } from './fit.ts';
 import { isJoining, isNeed } from './links.ts';
-import type { Link, Placeable, PlacementNode, Unit } from './placeable.ts';
+import { type Link, type Placeable, type PlacementNode, sumOf, type Unit } from './placeable.ts';
 import { closure } from './walks.ts';
 
 /**
@@ -19,10 +19,10 @@ export interface Affected {
   /** True if it belongs to the service of the placeable that is decided. */
   readonly isOfService: boolean;
   /**
-   * True for the placeable that is decided, and for a part of its service that needs no other resource. Only their promotion scores
-   * are weighed, because a dependent's would move a healthy prerequisite.
+   * True for the placeable that is decided, and for a part of its service that needs no other resource. A dependent's promotion
+   * scores would move a healthy prerequisite. Those of a separated service count only if they hold it on its node.
    */
-  readonly isRoot: boolean;
+  readonly weighsPromotion: boolean;
   /** True for a part of the service that needs several others, such as the user of two volumes. */
   readonly isBridge: boolean;
 }
@@ -31,7 +31,7 @@ export const alone = (placeable: Placeable): Affected => ({
   placeable,
   influence: 'dependent',
   isOfService: true,
-  isRoot: true,
+  weighsPromotion: true,
   isBridge: false,
 });
 
@@ -49,11 +49,27 @@ function awaitsScore(context: Context, link: Link, node: PlacementNode): boolean
   return bans.length > 0 && bans.every((ban) => ban.kind === 'no-promotion-score' || ban.kind === 'negative-total');
 }
 
+/** True if the placeable is a promoted role, and no node has a higher promotion score than its primary. */
+function hasBestPrimary(context: Context, { promotes, units }: Placeable): boolean {
+  const primary = units[0]?.currentNode;
+  if (!promotes || !primary) return false;
+  const scoreOn = (node: PlacementNode): number =>
+    sumOf(
+      promotableOn(context, promotes, node)[0]?.rating.preferences.filter(({ kind }) => kind === 'promotion') ?? [],
+    );
+  return context.nodes.every((node) => scoreOn(node) <= scoreOn(primary));
+}
+
 /**
  * Returns the placeables that follow the unpromoted role of a clone whose primary the decision may choose. They have no say in it,
  * because promoting a lagging replica for a backup or a read-only address can lose writes.
  */
-function followersOfReplicas({ links, ranks }: Context, decided: Placeable, unit: Unit): ReadonlySet<Placeable> {
+function followersOfReplicas(
+  { links, ranks }: Context,
+  decided: Placeable,
+  unit: Unit,
+  affected: readonly Affected[],
+): ReadonlySet<Placeable> {
   const service = ranks.get(decided)?.service ?? new Set([decided]);
   const dependentsOf = (placeable: Placeable, counts: (link: Link) => boolean): readonly Placeable[] =>
     links
@@ -61,10 +77,11 @@ function followersOfReplicas({ links, ranks }: Context, decided: Placeable, unit
       .filter(counts)
       .map(({ dependent }) => dependent);
   // A running instance takes its role along. One that needs a node becomes a replica, and may go where it is needed.
-  const ownRole = unit.currentNode ? dependentsOf(decided, ({ kind }) => kind === 'instance') : [];
-  const direct = [...service, ...ownRole].flatMap((part) => dependentsOf(part, ({ isUnpromoted }) => isUnpromoted));
+  const chosen = [...service, ...affected.map(({ placeable }) => placeable)].filter(
+    ({ promotes }) => promotes && (unit.currentNode || promotes.clone !== decided),
+  );
   return closure(
-    direct.filter((each) => !service.has(each)),
+    chosen.flatMap((role) => dependentsOf(role, (link) => link.isUnpromoted && !service.has(link.dependent))),
     (placeable) => dependentsOf(placeable, (link) => isNeed(link) && !service.has(link.dependent)),
   );
 }
@@ -79,12 +96,23 @@ export function affectedBy(
   unit: Unit,
   scope: 'all' | 'service',
 ): readonly Affected[] {
+  const all = affectedWithout(new Set(), context, decided, unit, scope);
+  const ofReplicas = followersOfReplicas(context, decided, unit, all);
+  return ofReplicas.size === 0 ? all : affectedWithout(ofReplicas, context, decided, unit, scope);
+}
+
+function affectedWithout(
+  unheard: ReadonlySet<Placeable>,
+  context: Context,
+  decided: Placeable,
+  unit: Unit,
+  scope: 'all' | 'service',
+): readonly Affected[] {
   const { allocation, links, ranks, disregarded } = context;
   const service = ranks.get(decided)?.service;
-  const ofReplicas = followersOfReplicas(context, decided, unit);
   const isOpen = (placeable: Placeable): boolean =>
     allocation.isWaiting(placeable) &&
-    !ofReplicas.has(placeable) &&
+    !unheard.has(placeable) &&
     !disregarded.get(unit)?.has(placeable) &&
     (scope === 'all' || service?.has(placeable) === true);
   const followers = (placeables: Iterable<Placeable>, counts: (link: Link) => boolean): readonly Placeable[] =>
@@ -119,11 +147,14 @@ export function affectedBy(
       if (placeable === decided) return alone(placeable);
       const isOfService = service?.has(placeable) === true;
       const needs = links.toPrimaries(placeable).filter((link) => isNeed(link) && link.kind !== 'instance');
+      const influence = dependents.has(placeable) ? 'dependent' : heard.has(placeable) ? 'other' : 'no-influence';
       return {
         placeable,
-        influence: dependents.has(placeable) ? 'dependent' : heard.has(placeable) ? 'other' : 'no-influence',
+        influence,
         isOfService,
-        isRoot: isOfService && !needs.some(isJoining),
+        weighsPromotion: isOfService
+          ? !needs.some(isJoining)
+          : influence === 'other' && hasBestPrimary(context, placeable),
         isBridge: isOfService && new Set(needs.filter(isJoining).map(({ primary }) => primary)).size > 1,
       };
     });

@@ -29,7 +29,7 @@ export interface Outcome {
  * restart relies on. `home` is `null` if the service is on another node, because a member that cannot run must not draw it back.
  */
 export function outcomeOf(affected: Affected, fits: readonly Fit[], home: PlacementNode | null): Outcome {
-  const { placeable, influence, isOfService, isRoot } = affected;
+  const { placeable, influence, isOfService, weighsPromotion } = affected;
   const weighed: Preference[] = [];
   const minor: Preference[] = [];
   for (const fit of fits) {
@@ -41,7 +41,7 @@ export function outcomeOf(affected: Affected, fits: readonly Fit[], home: Placem
         if (member >= fit.running && !(isStickiness && isOfService && fit.node === home)) continue;
         const counts =
           preference.kind === 'promotion'
-            ? isHeard && isRoot
+            ? isHeard && weighsPromotion
             : (isHeard && member < placeable.critical) || (isOfService && (isStickiness || isMove(preference)));
         (counts ? weighed : minor).push(preference);
       }

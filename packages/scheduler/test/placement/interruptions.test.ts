@@ -109,6 +109,16 @@ check('a separated resource of higher priority', [
   ['yields to a move', plus(GUARDED, move('batch', 'n1')), 'batch | shop'],
   ['trades nodes for its own preference', plus(GUARDED, locate('shop', 'n2', 5000)), 'batch | shop'],
   [
+    'but not if its promotion scores outweigh that preference',
+    {
+      resources: ['batch', promotable('db'), ranked('shop', 100)],
+      now: 'db* shop | batch db',
+      scores: { db: [10_000, 1000] },
+      constraints: [separate('shop', 'batch'), colocate('shop', 'promoted db'), locate('shop', 'n2', 5000)],
+    },
+    'db* shop | batch db',
+  ],
+  [
     'yields if the other service can run completely only on its node',
     plus({ ...GUARDED, resources: [...GUARDED.resources, 'ip'] }, colocate('ip', 'batch'), ban('ip', 'n2')),
     'batch ip | shop',
@@ -147,6 +157,14 @@ check('a dependent of the unpromoted role', [
   ['not through a separation either', plus(BACKUP, separate('backup', 'ip')), 'db* ip | db'],
   ['does not choose the primary in a failover', { ...BACKUP, now: 'db | db' }, 'db* ip | db'],
   ['not even between equal scores', { ...BACKUP, now: 'db | db', scores: { db: [5, 5] } }, 'db* ip | db'],
+  [
+    'nor by moving a service from which the primary is separated',
+    plus(
+      { ...BACKUP, resources: ['web', promotable('db'), 'ip', 'backup'], now: 'db* ip | web db' },
+      separate('ip', 'web'),
+    ),
+    'db* ip | web db',
+  ],
 ]);
 
 const using = (id: string, priority: number): PrimitiveModel => ({ ...ranked(id, priority), utilization: { cpu: 1 } });
@@ -306,6 +324,22 @@ check('a move that makes room', [
     'or without a monitor',
     { ...REPLICA_RUNS, resources: [promotable('w'), 'web', promotable('m'), 'mail'] },
     'w m* mail | w* web m',
+  ],
+  [
+    'waits for new instances, whichever numbers they get',
+    {
+      resources: ['web', 'ip', clone('cache'), ranked('mail', 10), 'proxy'],
+      now: 'mail | web ip',
+      constraints: [
+        colocate('ip', 'web'),
+        separate('mail', 'web'),
+        locate('mail', 'n2', MUST),
+        colocate('proxy', 'mail'),
+        colocate('proxy', 'cache'),
+        after('cache', 'proxy'),
+      ],
+    },
+    'cache mail proxy | web ip cache',
   ],
   ['or after a failed start', { ...RETURNING, more: failed('m', 'start', 'n2') }, 'w m* mail | w* web m'],
 ]);
