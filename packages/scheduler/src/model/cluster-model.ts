@@ -109,7 +109,7 @@ export interface ClusterModel {
     readonly atMs: number;
     readonly untriedOn: readonly string[];
   }[];
-  /** The retries whose operation has not succeeded yet on any node. Each resource is named as in the operation history. */
+  /** The retries that are in progress, or have not succeeded yet on any node. Each resource is named as in the operation history. */
   readonly attempts?: readonly {
     readonly resource: string;
     readonly node: string;

@@ -16,6 +16,7 @@ import {
   readDigests,
 } from '../state/instance.ts';
 import { isSuspected, launchFailures, makesRun } from '../state/instance-queries.ts';
+import { isInAttempt } from '../state/retries.ts';
 
 /** Thousands of instances share a few agents. */
 const agents = new RecentResults<ResourceAgent>(64);
@@ -47,16 +48,24 @@ export function instanceModels(
       .filter(({ node }) => !online.has(node))
       .flatMap(({ resource, node, pending }) => pending.map(({ operation }) => ({ resource, node, operation }))),
     failCounts: state.instances.flatMap((instance) => failCountModels(instance, now, agingStart)),
-    attempts: state.instances.filter(({ failures }) => failures.length > 0).flatMap(attemptModels),
+    attempts: state.instances.flatMap((instance) =>
+      instance.failures.length > 0 ? attemptModels(state, instance) : [],
+    ),
   };
 }
 
-/** A probe can find the instance in the wanted role, which proves as much as the operation. */
-function attemptModels({ resource, node, state, failures }: Instance): NonNullable<ClusterModel['attempts']> {
-  if (state === 'promoted') return [];
-  const operations = new Set(failures.filter(({ isUnproven }) => isUnproven).map(proofFor));
-  if (state === 'started') operations.delete('start');
-  return [...operations].map((operation) => ({ resource, node, operation }));
+/**
+ * A probe can find the instance in the wanted role, which proves as much as the operation. A success counts only once the whole
+ * attempt has ended, because the service may yet come up beside its running prerequisites.
+ */
+function attemptModels(cluster: ClusterState, instance: Instance): NonNullable<ClusterModel['attempts']> {
+  const { resource, node, state, failures } = instance;
+  const isOpen = (failure: Instance['failures'][number]): boolean => {
+    if (isInAttempt(cluster, resource)) return failure.isWaived === true;
+    if (state === 'promoted' || (state === 'started' && proofFor(failure) === 'start')) return false;
+    return failure.isUnproven === true;
+  };
+  return [...new Set(failures.filter(isOpen).map(proofFor))].map((operation) => ({ resource, node, operation }));
 }
 
 function historyModel(

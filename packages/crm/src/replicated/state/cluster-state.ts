@@ -285,7 +285,7 @@ const Transition = Type.Object({
   restarts: ReadonlyList(RestartRequest),
   /** Where resources have stopped. Each keeps its stickiness until it or its group starts elsewhere, or the cluster settles. */
   stopped: ReadonlyList(ReadonlyFields({ resource: Text, node: Text })),
-  /** Only a retry has caused the work. Its routine events are not logged, or they would displace all others. */
+  /** Only a retry has caused the work. It moves nothing, and its routine events are not logged, or they would displace all others. */
   isAttempt: Flag,
 });
 type Transition = Static<typeof Transition>;
