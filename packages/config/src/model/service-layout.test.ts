@@ -29,6 +29,7 @@ it.each([
   [`${ON_DATA}, { order: [promote data, job] }`, 'data site+data job+data'],
   [`${ON_DATA}, { colocate: job, with: web }`, 'site+data job+site+data'],
   ['{ colocate: site, with: job }, { colocate: job, with: promoted data }', 'site+job+data'],
+  [`${ON_DATA}, { colocate: promoted data, with: site }`, 'site+data job'],
 ])('derives the services from %s', (constraints, expected) => {
   expect(servicesOf('', constraints)).toBe(expected);
 });

@@ -78,8 +78,10 @@ function buildLayout(configuration: ClusterConfiguration): ServiceLayout {
   ]);
   for (const id of addresses.keys()) supporting.delete(id);
   for (const id of members.keys()) if (!supporting.has(id)) define(id);
-  // In a cycle of colocations, every resource supports another.
-  for (const id of members.keys()) if (!covered.has(id)) define(id);
+  // In a cycle of colocations, every resource supports another. Clients use the group, not the volume that follows it.
+  const isClone = (id: string): number => Number(Boolean(members.get(id)?.[0]?.clone));
+  const clonesLast = [...members.keys()].sort((one, other) => isClone(one) - isClone(other));
+  for (const id of clonesLast) if (!covered.has(id)) define(id);
   const services = [...members.keys()].flatMap((id) => defined.get(id) ?? []);
   const usersOf = new Map([...members.keys()].map((id): [string, string[]] => [id, []]));
   for (const { id, parts } of services) for (const part of parts) usersOf.get(part)?.push(id);

@@ -68,10 +68,10 @@ export const PLAN_EVENTS = {
     ({ resource, node }) =>
       t`${resource} could not start on any other node, so it returns to ${node}, where only its monitor had failed`,
   ),
-  'retries-began': event<{ service: string }>(
+  'retries-began': event<{ resource: string }>(
     'retry',
-    ({ service }) =>
-      t`failures have left ${service} without a node. Nyx keeps trying to start it, and does not log a start that fails as before`,
+    ({ resource }) =>
+      t`failures have left ${resource} without a node. Nyx keeps trying to start it, and does not log a start that fails as before`,
   ),
   'retries-ended': event<{ service: string; attempts: number }>(
     'retry',

@@ -7,7 +7,7 @@ const Place = ReadonlyFields({ resource: Name, node: Name });
 
 export const RetryProgress = ReadonlyFields({
   service: Name,
-  /** The primitives that its attempts may start or promote. */
+  /** The primitives that its attempts may start or promote, beginning with those that it lacks. */
   resources: ReadonlyList(Name),
   /** While `waiting`, where the next attempt is planned. The DC chooses again when it is due. */
   nodes: ReadonlyList(Name),

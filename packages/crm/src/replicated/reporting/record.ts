@@ -142,7 +142,7 @@ export const recordFirstRetry = recorder(
     const cause = entriesAbout(state, resources).findLast(({ kind }) => kind === 'failure')?.seq ?? null;
     const seq = appendEntry(state, writer, {
       code: 'retries-began',
-      parameters: { service },
+      parameters: { resource: resources[0] ?? service },
       resource: service,
       cause,
     });
