@@ -92,7 +92,7 @@ function preparationsIn(
   const preparations = new Map<string, Awaited>();
   for (const action of patient.graph.actions) {
     const { kind, resource, node } = action;
-    if (node === null) continue;
+    if (node === null || isUndone(patient, action)) continue;
     const id = ids.get(workOf(action)) ?? workOf(action);
     if (kind === 'probe' || kind === 'start' || kind === 'promote' || kind === 'fence')
       preparations.set(id, { event: kind, resource, node });
@@ -106,6 +106,12 @@ function preparationsIn(
       preparations.set(id, { event: 'score', resource, node });
   }
   return preparations;
+}
+
+/** True for a start or promotion in flight whose result the plan does not keep. It is a step of a move, not a preparation. */
+function isUndone({ targets }: Plan, { kind, resource, node }: GraphAction): boolean {
+  const target = targets.get(resource ?? '');
+  return bringsUp(kind) && (target?.node !== node || (kind === 'promote' && target.role !== 'Promoted'));
 }
 
 /** False if the action may never succeed. A move waits for such an action only if it needs its result on the destination. */

@@ -341,6 +341,19 @@ check('a move that makes room', [
     },
     'cache mail proxy | web ip cache',
   ],
+  [
+    'is not turned back by the start that it has made room for',
+    {
+      resources: ['web', 'mail'],
+      now: '|',
+      constraints: [separate('mail', 'web'), ban('mail', 'n2')],
+      more: {
+        justStopped: [{ resource: 'web', node: 'n1' }],
+        inFlight: [{ kind: 'start', resource: 'mail', node: 'n1' }],
+      },
+    },
+    'mail | web',
+  ],
   ['or after a failed start', { ...RETURNING, more: failed('m', 'start', 'n2') }, 'w m* mail | w* web m'],
 ]);
 
