@@ -141,12 +141,24 @@ function outrankedIn(comparison: Comparison, best: Forecast, stay: Forecast): Re
   return new Set(other.filter((each) => highestPriority(context, [each]) < highest).map(({ placeable }) => placeable));
 }
 
+/** False if the placeable would only run on another node, with no more members and no better score. */
+const gains = (moved?: Outcome, kept?: Outcome): boolean =>
+  moved !== undefined &&
+  kept !== undefined &&
+  (sumOf(moved.weighed) > sumOf(kept.weighed) ||
+    moved.placeable.parts.some((_, member) => runningIn(moved, member) > runningIn(kept, member)));
+
 /** Returns a separated resource that the move would displace, although it has a higher priority than all that the move serves. */
 export function outrankingIn(comparison: Comparison, best: Forecast, stay: Forecast): Placeable | undefined {
   const { context, affected } = comparison;
   const displaced = displacedIn(comparison, best, stay);
   const arriving = new Set(arrivalsIn(best, stay).map(({ placeable }) => placeable));
-  const served = affected.filter((each) => arriving.has(each.placeable) && !displaced.includes(each));
+  const served = affected.filter(
+    (each, index) =>
+      arriving.has(each.placeable) &&
+      !displaced.includes(each) &&
+      (each.influence !== 'other' || gains(best.outcomes[index], stay.outcomes[index])),
+  );
   return displaced.find((each) => highestPriority(context, [each]) > highestPriority(context, served))?.placeable;
 }
 

@@ -105,6 +105,11 @@ const FAILING_BACK = plus(GUARDED, locate('batch', 'n1', 5000));
 check('a separated resource of higher priority', [
   ['is not displaced by a preference', FAILING_BACK, 'shop | batch'],
   ['also with prefer must', plus(GUARDED, locate('batch', 'n1', MUST), ban('shop', 'n2')), 'shop | batch'],
+  [
+    'also while a part of it has yet to start',
+    plus({ ...FAILING_BACK, resources: [...GUARDED.resources, 'proxy'] }, colocate('proxy', 'shop')),
+    'shop proxy | batch',
+  ],
   ['unlike one of the same priority', { ...FAILING_BACK, resources: ['batch', 'shop'] }, 'batch | shop'],
   ['yields to a move', plus(GUARDED, move('batch', 'n1')), 'batch | shop'],
   ['trades nodes for its own preference', plus(GUARDED, locate('shop', 'n2', 5000)), 'batch | shop'],
