@@ -9,6 +9,7 @@ import type { FenceOrder } from '../world/fence-devices.ts';
 import type { AgentEnding } from '../world/host-agents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
+import { volumeWithDrawnScore } from '../world/site-agents.ts';
 import { thingOf } from '../world/things.ts';
 import type { ManagedChecker, OperatorRequest } from './checker.ts';
 import { hasFailed, isRetriedOn, placedOn, TrueFailures } from './true-failures.ts';
@@ -30,8 +31,8 @@ export class RetriesDoNoHarm implements ManagedChecker {
     this.#cluster = cluster;
   }
 
-  onStep({ manager }: ManagedHost, input: InputBody, { send }: Effects): void {
-    if (manager?.core.state.settled && send.some((body) => body.type === 'retry' && body.waived.length > 0))
+  onStep(host: ManagedHost, input: InputBody, { send }: Effects): void {
+    if (host.manager?.core.state.settled && send.some((body) => body.type === 'retry' && body.waived.length > 0))
       this.#forbidden = new Set(
         this.#cluster.hosts.flatMap((host) => [
           ...[...(host.agents?.active ?? [])].map((thing) => keyOf('stop', thing, host)),
@@ -39,8 +40,14 @@ export class RetriesDoNoHarm implements ManagedChecker {
         ]),
       );
     const hasExpired = send.some((body) => body.type === 'dispatch' && body.clearFailCounts.length > 0);
-    if (hasExpired || CHANGES.includes(input.type) || send.some(({ type }) => type === 'settled'))
-      this.#forbidden = null;
+    const hasChanged = hasExpired || CHANGES.includes(input.type) || this.#isUnrelatedScore(host, input);
+    if (hasChanged || send.some(({ type }) => type === 'settled')) this.#forbidden = null;
+  }
+
+  /** True if a replica that ran before the attempt draws a score. That is a new fact, which no attempt has caused. */
+  #isUnrelatedScore(host: ManagedHost, input: InputBody): boolean {
+    const volume = volumeWithDrawnScore(input);
+    return volume !== null && this.#forbidden?.has(keyOf('stop', volume, host)) === true;
   }
 
   onOperation(host: ManagedHost, { kind, resource }: OperationInFlight): void {

@@ -1,5 +1,5 @@
 /** The agents of a site's volumes. Each sets its promotion score early, late or not at all, and withdraws it in its stop. */
-import type { OperationInFlight } from '@nyx/crm/core';
+import type { InputBody, OperationInFlight } from '@nyx/crm/core';
 import { entryOf } from '../../checkers/checker.ts';
 import type { SeededRandom } from '../../world/seeded-random.ts';
 import type { ManagedChecker } from '../checkers/checker.ts';
@@ -20,6 +20,15 @@ interface Replica {
   isMonitored: boolean;
   /** When the present run of the instance sets its score. `null` while the instance is stopped. */
   run: { readonly moment: (typeof MOMENTS)[number] } | null;
+}
+
+const WRITE_PREFIX = 'site-';
+const SCORE_PREFIX = 'master-';
+
+/** Returns the volume whose randomly drawn score the input writes, or `null` for any other input. */
+export function volumeWithDrawnScore(input: InputBody): string | null {
+  const [change] = input.type === 'write-attributes' && input.writeId.startsWith(WRITE_PREFIX) ? input.changes : [];
+  return change?.value ? change.name.slice(SCORE_PREFIX.length) : null;
 }
 
 export class SiteAgents implements ManagedChecker {
@@ -79,7 +88,11 @@ export class SiteAgents implements ManagedChecker {
     replica.score = score;
     this.#cluster.say(`the agent of ${volume} on ${host.name} sets its score to ${score ?? 'none'}`);
     const value = score === null ? null : String(score);
-    const change = { scope: 'transient', owner: host.name, name: `master-${volume}`, value, delayMs: null } as const;
-    host.manager?.take({ type: 'write-attributes', writeId: `site-${++this.evaluations}`, changes: [change] });
+    const change = { scope: 'transient', owner: host.name, name: SCORE_PREFIX + volume, value, delayMs: null } as const;
+    host.manager?.take({
+      type: 'write-attributes',
+      writeId: `${WRITE_PREFIX}${++this.evaluations}`,
+      changes: [change],
+    });
   }
 }
