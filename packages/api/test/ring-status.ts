@@ -39,6 +39,7 @@ export const ringStatus = (): Awaited<ReturnType<RingOperations['status']>> => (
       contactMsAgo: 40,
     },
   ],
+  hostClockMs: 0,
   timing: {
     profile: 'default',
     heartbeatIntervalMs: 50,

@@ -15,7 +15,7 @@ export const linkStatusOf = ({ sinceMs, contactMsAgo: _contact, isHeard: _heard,
   multicast: link.multicast ?? null,
 });
 
-export const ringReading = (ring: RingStatus) => ({
+export const ringReading = ({ hostClockMs: _clock, ...ring }: RingStatus) => ({
   ...ring,
   manager: { state: ring.manager.state, restarts: ring.manager.restarts, reason: ring.manager.reason },
   links: ring.links.map(linkStatusOf),

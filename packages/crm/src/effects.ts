@@ -94,9 +94,9 @@ export interface ManagerCoreOptions {
 
 /** The ages, in milliseconds, of the last responses of a lost node. */
 export interface Silence {
-  /** Since the last contact. Both nodes find the same moment, so the grace period and the turns count from it. */
+  /** Since the last contact. Both nodes find nearly the same moment, so the turns count from it. */
   readonly contactMsAgo: number;
-  /** Since the last reply. The peer may rely on a single one (`member/checkpoint/write-hold.ts`). */
+  /** Since the last reply, from which the grace period counts. The peer may rely on a single one (`member/checkpoint/write-hold.ts`). */
   readonly repliedMsAgo: number;
 }
 

@@ -507,6 +507,7 @@ export class ManagerCore {
       mayPeerResume: this.#isWriteHeld,
       lacksStatus: (device, target) => this.#localWork.powerChecks.lacksStatus(device, target),
       silentMs: (name) => this.#ring.silentForMs(name, this.#nowMs),
+      contactAtMs: (name) => this.#ring.contactAtMs(name, this.#nowMs),
       isGivingUp: () => this.#isGivingUp,
       ownImpairment: this.#impairment ?? this.#checkpoint.impairment,
       silenceSince: (service, sinceMs) =>

@@ -147,8 +147,8 @@ export interface LinkView {
    */
   readonly heardMsAgo: number;
   /**
-   * Milliseconds since any link to the peer last worked in both directions at once. The peer finds the same moment, within
-   * a heartbeat interval.
+   * Milliseconds since the last contact with the peer. The peer's moment differs by at most the suspicion timeout, and by
+   * at most eight heartbeat intervals. Contact stands still from the peer's removal from the ring until it rejoins.
    */
   readonly contactMsAgo: number;
   /** Milliseconds since the peer last replied to a heartbeat on this link. Present only while the link is down. */
@@ -368,6 +368,8 @@ export interface RingStatus {
   readonly membership: MembershipView;
   readonly state: 'gather' | 'commit' | 'recovery' | 'operational';
   readonly links: readonly LinkView[];
+  /** When the ages in `links` were taken, on the clock of `process.hrtime`, which all processes of a host share. */
+  readonly hostClockMs: number;
   readonly timing: TimingView;
   /**
    * The effective suspicion timeout: the configured value, increased while this node's event loop stalls or its links

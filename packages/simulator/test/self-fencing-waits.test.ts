@@ -20,6 +20,7 @@ const numbers = {
   seq: 9,
   echoSeq: 8,
   echoHeldUs: 0,
+  contactAgeMs: 0,
   echoSession: 7,
   paddingBytes: 0,
   longestArrived: 0,

@@ -7,14 +7,17 @@ type Detection = Omit<PeerTiming, 'peer'>;
 /** Extra margin for failure detection on a busy host, which may read replies or set timers late. */
 const SKEW_MARGIN_MS = 100;
 
+/** By how much the ring lets one node's last contact be later than its peer's: see its `contact-tracker.ts`. */
+const contactLeadMs = ({ heartbeatIntervalMs, suspicionTimeoutMs }: Detection): number =>
+  Math.min(suspicionTimeoutMs, 8 * heartbeatIntervalMs);
+
 /**
- * Returns by how many milliseconds the two sides of a partition may differ in detecting it. Each side's timeout starts
- * at the last heartbeat that it received, and the timeouts differ while `timing` is changed one node at a time.
+ * Returns by how many milliseconds the two sides of a partition may differ in detecting it. Each side counts from its
+ * last contact, and the timeouts differ while `timing` is changed one node at a time.
  */
 export function detectionSkewMs(timings: readonly Detection[]): number {
   const timeouts = timings.map(({ suspicionTimeoutMs }) => suspicionTimeoutMs);
-  const intervalMs = Math.max(...timings.map(({ heartbeatIntervalMs }) => heartbeatIntervalMs));
-  return intervalMs + Math.max(...timeouts) - Math.min(...timeouts) + SKEW_MARGIN_MS;
+  return Math.max(...timings.map(contactLeadMs)) + Math.max(...timeouts) - Math.min(...timeouts) + SKEW_MARGIN_MS;
 }
 
 /** The ring's timeouts by profile. A test in the daemon package compares them with the ring's own table. */

@@ -20,13 +20,6 @@ export const MANAGER_GROUP = 'nyx.manager';
  * removed nodes.
  */
 const LINK_POLL_MS = 400;
-/**
- * The timeout for asking the ring when it last heard from the lost nodes. Handling of the membership change waits for
- * that answer.
- */
-const SILENCE_QUERY_MS = 100;
-/** The same timeout for nodes that were lost before this manager started. A starting process is slow, and nothing waits. */
-const FIRST_SILENCE_QUERY_MS = 5000;
 /** How long the report of a lost node may wait for the `beforeLoss` callback. */
 const BEFORE_LOSS_MS = 300;
 /**
@@ -128,13 +121,10 @@ export class RingSession {
 
   async #silences(lost: readonly string[]): Promise<Record<string, Silence>> {
     if (lost.length === 0) return {};
-    const isStarting = this.#members.length === 0;
-    const timeoutMs = isStarting ? FIRST_SILENCE_QUERY_MS : SILENCE_QUERY_MS;
-    const asked = this.#ring.status().then((status) => ({ status, answeredMs: performance.now() }));
-    const [answer] = await Promise.all([within(asked, timeoutMs), within(this.#beforeLoss(), BEFORE_LOSS_MS)]);
-    if (!answer) return {};
-    // The turns of both nodes count from the last contact, so the wait for `beforeLoss` must not shift them.
-    return silencesOf(answer.status.links, lost, Math.round(performance.now() - answer.answeredMs));
+    // The fencing turns count from the last contact, so no stall of either process may hide or shift it. The query needs no
+    // timeout, because a ring that does not answer would not deliver the start of a fencing either.
+    const [status] = await Promise.all([this.#ring.status(), within(this.#beforeLoss(), BEFORE_LOSS_MS)]);
+    return silencesOf(status.links, lost, Math.round(Number(process.hrtime.bigint()) / 1e6 - status.hostClockMs));
   }
 
   #takeMessage(sender: GroupMember, payload: Uint8Array): void {

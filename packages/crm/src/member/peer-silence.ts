@@ -13,7 +13,7 @@ export function silencesOf(links: readonly LinkView[], lost: readonly string[], 
   for (const peer of lost) {
     const own = links.filter((link) => link.peer === peer);
     if (!own[0]) continue;
-    const repliedMsAgo = Math.min(...own.map((link) => link.repliedMsAgo ?? link.heardMsAgo));
+    const repliedMsAgo = Math.min(...own.map((link) => link.repliedMsAgo ?? link.unansweredMs ?? link.heardMsAgo));
     silences[peer] = { contactMsAgo: own[0].contactMsAgo + ageMs, repliedMsAgo: repliedMsAgo + ageMs };
   }
   return silences;

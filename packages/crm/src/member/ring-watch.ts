@@ -20,7 +20,7 @@ import type { ClusterState } from '../replicated/state/cluster-state.ts';
 import { FormerNodeWatch } from './former-nodes.ts';
 
 /** The default until the ring has reported its timing. */
-const DETECTION_SKEW_MS = 250;
+const DETECTION_SKEW_MS = 450;
 
 /** The parts of a link's view that the status shows at once when they change. */
 const conditionOf = (link: LinkView): string =>
@@ -133,8 +133,14 @@ export class RingWatch {
     return { ...this.#silentMs };
   }
 
+  /** A response restarts the grace period. It must not move the turns, because the peer may have heard nothing. */
   noteHeard(name: string, nowMs: number): void {
-    this.#responses.set(name, { contactMs: nowMs, repliedMs: nowMs });
+    this.#responses.set(name, { contactMs: this.contactAtMs(name, nowMs), repliedMs: nowMs });
+  }
+
+  /** When a lost node last had contact with this node, or `nowMs` if that is unknown. */
+  contactAtMs(name: string, nowMs: number): number {
+    return this.#responses.get(name)?.contactMs ?? nowMs;
   }
 
   /** When a lost node last replied, or `nowMs` if that is unknown. */
@@ -147,8 +153,7 @@ export class RingWatch {
    * a switch that has rebooted rarely come up together.
    */
   silentForMs(name: string, nowMs: number): number {
-    const contactMs = this.#responses.get(name)?.contactMs ?? nowMs;
-    return Math.min(Math.max(0, nowMs - contactMs), nowMs - this.#majoritySinceMs);
+    return Math.min(Math.max(0, nowMs - this.repliedAtMs(name, nowMs)), nowMs - this.#majoritySinceMs);
   }
 
   /** Stores a ring view. Returns the quorum if it was gained or lost, and otherwise null. */

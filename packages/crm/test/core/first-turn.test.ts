@@ -26,6 +26,7 @@ it.each([
       nowMs: 100_000,
       detectionSkewMs: 200,
       silentMs: () => silentMs,
+      contactAtMs: () => 100_000 - silentMs,
       agreedHolder: 'alpha',
       together: null,
       ownImpairment: null,

@@ -23,6 +23,7 @@ test('a member that is not the DC warms up by planning for the loss of all other
     quorate: false,
     detectionSkewMs: 100,
     silentMs: () => 0,
+    contactAtMs: () => 0,
     ownImpairment: null,
     isGivingUp: () => false,
     lacksStatus: () => false,

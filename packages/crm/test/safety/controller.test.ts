@@ -48,6 +48,7 @@ function viewOf(
     ...{
       detectionSkewMs: 0,
       silentMs: () => 0,
+      contactAtMs: () => 0,
       agreedHolder: 'alpha',
       together: null,
       ownImpairment: null,
@@ -240,7 +241,8 @@ it.each<[string, Situation, (controller: Controller, view: ControllerView, timer
   [
     'a heartbeat',
     WAITING,
-    (controller, view, _, effects) => controller.noteHeard({ ...view, silentMs: () => 9000 }, 'beta', effects),
+    (controller, view, _, effects) =>
+      controller.noteHeard({ ...view, silentMs: () => 9000, contactAtMs: () => view.nowMs - 9000 }, 'beta', effects),
   ],
   [
     'a power status',

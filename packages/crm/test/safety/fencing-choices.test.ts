@@ -334,6 +334,16 @@ describe('the first attempt', () => {
     ['of the holder', lost(), {}, 0, 1000, 'with-grace-period', 1000],
     ['after the grace period', lost(), { silentMs: () => 1600 }, 0, 0, 'first-by-id', -100],
     ['after a missed turn', lost(), { silentMs: () => 9500 }, 0, 2 * TURN_MS - 8000, 'first-by-id', -8000],
+    ['after a response in the turn', lost(), { contactAtMs: () => 8000 }, 0, 1000, 'with-grace-period', -500],
+    [
+      'after a response late in the turn',
+      lost(),
+      { contactAtMs: () => 6000 },
+      0,
+      2 * TURN_MS - 2500,
+      'with-grace-period',
+      -2500,
+    ],
     [
       'of the other node',
       lost({ heldAtLoss: PEER_HOLDS }),
@@ -390,7 +400,8 @@ describe('the first attempt', () => {
       ownImpairment: null,
       isGivingUp: () => false,
     };
-    const view = { ...viewOf(situation), ...facts, ...changes };
+    const known = { ...viewOf(situation), ...facts, ...changes };
+    const view = { contactAtMs: (name: string) => known.nowMs - known.silentMs(name), ...known };
     const { ms, origin, turns } = firstAttempt(view, target, restartLeftMs);
     expect([ms, codeOf(origin), turns && Math.min(...turns.beginsMs) - view.nowMs]).toEqual(expected);
     if (turns) expect(turns).toMatchObject({ windowMs: 3500, responseMs: 1000, roundMs: 2 * TURN_MS });

@@ -519,7 +519,8 @@ class Dc {
       isGivingUp: () => false,
     };
     const own = { self: { name: 'alpha', id: 1 }, nowMs: 10_000, mayPeerResume: false, lacksStatus: () => false };
-    this.view = { ...cluster(situation), ...race, ...own, ...changes };
+    const known = { ...cluster(situation), ...race, ...own, ...changes };
+    this.view = { contactAtMs: (name) => known.nowMs - known.silentMs(name), ...known };
   }
 
   /** Runs `act`, and returns the steps that it sends and the queries that it makes. */

@@ -125,6 +125,7 @@ function periodsOf({ name, id, peer, watch, situation }: ReturnType<typeof views
     nowMs: 0,
     detectionSkewMs: 0,
     silentMs: () => 0,
+    contactAtMs: () => 0,
   };
   const periods = [];
   for (const each of [watch, restarted])

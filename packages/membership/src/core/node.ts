@@ -247,7 +247,11 @@ export class NodeCore {
       this.#setTimer(change.timer, change.type === 'arm' ? nowMs + change.delayMs : null);
     }
     this.#effects.deliver.push(...effects.deliver);
-    for (const each of effects.deliver) if (each.type === 'membership') this.links.noteQuorum(each.view.quorum.quorate);
+    for (const each of effects.deliver) {
+      if (each.type !== 'membership') continue;
+      this.links.noteQuorum(each.view.quorum.quorate);
+      this.links.noteMembers(each.view.configuration.members);
+    }
     if (this.#selfFencing && effects.deliver.some(({ type }) => type === 'membership')) this.#isMembershipNew = true;
     this.#effects.trace.push(...effects.trace);
     if (effects.failedToReceive !== null)

@@ -245,7 +245,8 @@ class Ring implements RunningRing {
 
   status(): RingStatus {
     const { options, clock } = this.#setup;
-    const links = this.#core.links.view(clock.nowMs());
+    const [nowMs, hostClockMs] = [clock.nowMs(), Number(process.hrtime.bigint()) / 1e6];
+    const links = this.#core.links.view(nowMs);
     const { drops, ...counted } = this.#core.ring.statistics();
     return {
       cluster: options.cluster,
@@ -253,6 +254,7 @@ class Ring implements RunningRing {
       membership: this.#core.ring.view(),
       state: this.#core.ring.state(),
       links: links.links,
+      hostClockMs,
       timing: options.timing,
       suspicionTimeoutMs: links.suspicionTimeoutMs,
       stalls: links.stalls,

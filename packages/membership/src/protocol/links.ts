@@ -35,6 +35,7 @@ const Heartbeat = message({
   asks: [7, bool],
   multicast: [8, MulticastReport],
   flooded: [9, bool],
+  contactAgeMs: [10, uint64],
 });
 
 const Fragment = message({

@@ -332,6 +332,7 @@ export class ClusterWorld implements WorldTruth {
     if (scenario.linkCount === 0) {
       return new RingBody(options, membership, timing.links, {
         roundTrip: (peer) => this.#roundTrip(self, peer),
+        daemonOf: (peer) => this.node(peer),
         intervalsOf: (peer) => (startedTimings.get(peer) ?? timing).ring,
       });
     }

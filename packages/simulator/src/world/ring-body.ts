@@ -4,6 +4,7 @@
  */
 import { type Incarnation, type NodeId, nodeId } from '@nyx/foundation';
 import type { LinkEvent, RingIntervals } from '@nyx/membership/core/boundary';
+import { ContactTracker } from '@nyx/membership/core/links/contact-tracker';
 import type { GivenUp, SilenceDelivery } from '@nyx/membership/core/node';
 import type { RingEffects } from '@nyx/membership/core/ring/effects';
 import type { RingEvent, RingTimer } from '@nyx/membership/core/ring/inputs';
@@ -17,6 +18,8 @@ export interface ModeledPeers {
   roundTrip(peer: NodeId): Incarnation | null;
   /** Returns the intervals that the peer states in its handshake. */
   intervalsOf(peer: NodeId): RingIntervals;
+  /** Returns the ring daemon of a peer that answers, and the time on its clock. */
+  daemonOf(peer: NodeId): { readonly body: Body | null; readonly clockMs: number };
 }
 
 const HEARTBEAT = 'heartbeat';
@@ -36,6 +39,7 @@ interface Observed {
   lastAnswerMs: number;
   reachable: boolean;
   isCalledSilent: boolean;
+  readonly contact: ContactTracker;
 }
 
 export class RingBody implements Body {
@@ -57,13 +61,20 @@ export class RingBody implements Body {
     this.#peers = new Map(
       others.map(({ id }) => [
         id,
-        { incarnation: null, lastAnswerMs: Number.NEGATIVE_INFINITY, reachable: false, isCalledSilent: false },
+        {
+          incarnation: null,
+          lastAnswerMs: Number.NEGATIVE_INFINITY,
+          reachable: false,
+          isCalledSilent: false,
+          contact: new ContactTracker(links, 0),
+        },
       ]),
     );
   }
 
   start(nowMs: number): BodyEffects {
     this.#startedMs = nowMs;
+    for (const { contact } of this.#peers.values()) contact.restart(nowMs);
     return joined([this.#step({ type: 'start' }, nowMs), this.#beat(nowMs)]);
   }
 
@@ -98,6 +109,19 @@ export class RingBody implements Body {
   /** Returns when `node` last answered, or when this node started if that is later. */
   heardAtMs(node: NodeId): number {
     return Math.max(this.#startedMs, this.#peers.get(node)?.lastAnswerMs ?? 0);
+  }
+
+  contactMsAgo(node: NodeId, nowMs: number): number {
+    return this.#peers.get(node)?.contact.ageMs(nowMs) ?? 0;
+  }
+
+  /** Models a round trip, and the immediate answers with which both nodes' contact catches up. */
+  #exchangeContact(node: NodeId, { contact }: Observed, nowMs: number): void {
+    const { body, clockMs } = this.#truth.daemonOf(node);
+    const theirs = body instanceof RingBody ? body.#peers.get(this.#self)?.contact : undefined;
+    if (!theirs) return;
+    do theirs.noteReply(clockMs - contact.ageMs(nowMs), clockMs);
+    while (contact.noteReply(nowMs - theirs.ageMs(clockMs), nowMs));
   }
 
   #giveUp({ node, incarnation }: GivenUp, nowMs: number): BodyEffects {
@@ -135,6 +159,8 @@ export class RingBody implements Body {
     const incarnation = this.#truth.roundTrip(node);
     if (incarnation !== null) {
       const hasChanged = !observed.reachable || observed.incarnation !== incarnation;
+      if (observed.incarnation !== incarnation) observed.contact.restart(nowMs);
+      this.#exchangeContact(node, observed, nowMs);
       observed.incarnation = incarnation;
       observed.lastAnswerMs = nowMs;
       observed.reachable = true;
@@ -152,6 +178,12 @@ export class RingBody implements Body {
   }
 
   #translate(effects: RingEffects, nowMs: number): BodyEffects {
+    for (const each of effects.deliver) {
+      if (each.type !== 'membership') continue;
+      const { members } = each.view.configuration;
+      for (const [id, { contact, incarnation }] of this.#peers)
+        contact.noteRing(members.some((member) => member.node === id && member.incarnation === incarnation));
+    }
     const send = effects.send.flatMap(({ to, frame }) => {
       const targets = to === 'all' ? [...this.#peers.keys()].filter((node) => this.#peers.get(node)?.reachable) : [to];
       return targets.map((target) => ({

@@ -13,7 +13,7 @@
  * can therefore use any level in its turn, and its peer need not know which devices it can reach.
  *
  * No turn begins before the grace period has passed, so that a brief outage causes no fencing. Both nodes count from
- * their last contact, even if one of them still hears the other, so the grace period shifts their turns equally.
+ * their last contact, which differs by less than the skew in each turn. A later response only makes a node skip turns.
  *
  * Safety does not depend on these delays, because no resource is taken over until fencing has been verified. A delay
  * that is too short can power off the wrong node, or both nodes.
@@ -252,7 +252,7 @@ export function fencingGracePeriodOf({ defaults, timing, fencing }: ClusterConfi
   return Math.max(defaults.fencingGracePeriodMs ?? defaultMs, suspicionTimeoutOf(timing));
 }
 
-/** Adds the remainder of the grace period to a turn's delay. `silentMs` is the time since the last contact. */
+/** Adds the remainder of the grace period to a turn's delay. `silentMs` is the time since the last response. */
 export function withGracePeriod(
   { ms, origin }: FencingDelay,
   configuration: ClusterConfiguration,
@@ -288,8 +288,10 @@ export interface DelayView extends ConfiguredState {
   readonly nowMs: number;
   /** The maximum difference between the times at which two nodes detect that they lost each other. */
   readonly detectionSkewMs: number;
-  /** How long ago a lost node last had contact with this node, or 0 if that is unknown. */
+  /** How long ago a lost node last responded, or 0 if that is unknown. */
   readonly silentMs: (name: string) => number;
+  /** When a lost node last had contact with this node. Unlike its last response, both nodes agree on that, within the skew. */
+  readonly contactAtMs: (name: string) => number;
   readonly agreedHolder: string | null;
   /** The records from when both of two nodes were last online, which the peer uses too. `null` if they never were. */
   readonly together: { readonly held: NodeRecord['heldAtLoss']; readonly devices: ClusterState['devices'] } | null;
@@ -330,11 +332,13 @@ export function firstAttempt(
   const ofTurn = withDelayOfDevice(inRace, configuration, target);
   const silentMs = view.silentMs(target);
   const window = twoNode ? orderWindow(state, configuration, target) : null;
-  const firstMs = nowMs - silentMs + fencingGracePeriodOf(configuration) + ofTurn.ms;
+  const gracePeriodMs = fencingGracePeriodOf(configuration);
+  const firstMs = view.contactAtMs(target) + gracePeriodMs + ofTurn.ms;
   const beginsMs = turnBeginsMs(tie, times).map((ms) => firstMs + (ms - inRace.ms));
   const turns = window && { ...window, beginsMs, roundMs: times.ofSelf.ms + times.ofPeer.ms };
   const tieBreak = withGracePeriod(ofTurn, configuration, silentMs);
-  const ms = turns ? Math.round(nextAttemptMs(turns, nowMs) - nowMs) : tieBreak.ms;
+  const graceEndMs = nowMs + Math.max(0, gracePeriodMs - silentMs);
+  const ms = turns ? Math.round(nextAttemptMs(turns, graceEndMs) - nowMs) : tieBreak.ms;
   const { lateFencingMs } = node;
   if (Math.max(lateFencingMs, restartLeftMs) <= ms) return { ms, origin: tieBreak.origin, turns };
   // A node that has announced a restart may not carry it out, and then takes its turns as usual.

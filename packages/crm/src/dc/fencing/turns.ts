@@ -1,7 +1,7 @@
 /**
  * The turns of one node in a two-node fence race.
  *
- * The two nodes take turns for as long as the partition lasts. Both count from their last contact in both directions.
+ * The two nodes take turns for as long as the partition lasts. Both count from their last contact.
  * A node sends an order only in the window at the beginning of its own turn, and the rest of the turn lets that order
  * take effect. So a node that is still running at the beginning of its turn knows that no order against it is under way.
  * `delay.ts` computes the order and the lengths of the turns.

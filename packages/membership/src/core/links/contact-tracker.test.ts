@@ -1,81 +1,87 @@
-/** Tests that two nodes find the same end of their contact, however their links fail. */
+/** Tests that the last contacts of two nodes never differ by more than the lead, whichever datagrams are lost or late. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { LinksWorld } from '../../../test/links-world.ts';
+import { LinksWorld, seededRandom, type WorldNode } from '../../../test/links-world.ts';
 import { TIMING_PROFILES } from '../../io/timing-profiles.ts';
-import { ContactTracker } from './contact-tracker.ts';
 
-/** A datagram takes a millisecond each way, and the ages are rounded. */
-const INEXACT_MS = 3;
+const LEADS_MS = { fast: 96, default: 350, 'wide-area': 2400, vm: 2400 } as const;
+/** A datagram takes a millisecond, and the ages are rounded. */
+const INEXACT_MS = 2;
 
-describe.each(Object.values(TIMING_PROFILES))('with timing: $profile', (timing) => {
+describe.each(['fast', 'default', 'wide-area', 'vm'] as const)('with timing: %s', (profile) => {
+  const timing = TIMING_PROFILES[profile];
   const { heartbeatIntervalMs, suspicionTimeoutMs } = timing;
-  const upTo = (max: number) => fc.integer({ min: 1, max });
+  const leadMs = LEADS_MS[profile];
 
-  function together(forMs: number): LinksWorld {
+  const agesMs = ({ nodes, nowMs }: LinksWorld) =>
+    nodes.map(({ core }) => core.view(nowMs).links[0]?.contactMsAgo ?? 0);
+
+  function setRing(world: LinksWorld, { core }: WorldNode, hasPeer: boolean): void {
+    const all = world.nodes.map(({ node, incarnation }) => ({ node: node.id, name: node.name, incarnation }));
+    core.noteMembers(hasPeer ? all : []);
+  }
+
+  function together(): LinksWorld {
     const world = new LinksWorld([{ timing }, { timing }]);
-    world.run(10 * heartbeatIntervalMs + forMs);
+    world.run(10 * heartbeatIntervalMs);
+    for (const node of world.nodes) setRing(world, node, true);
     return world;
   }
 
-  function expectSameContact(world: LinksWorld, endedMs: number): void {
-    world.passes = () => false;
-    world.run(2 * heartbeatIntervalMs);
-    const endsMs = world.nodes.map(({ core }) => world.nowMs - (core.view(world.nowMs).links[0]?.contactMsAgo ?? 0));
-    expect(Math.max(...endsMs) - Math.min(...endsMs)).toBeLessThanOrEqual(heartbeatIntervalMs + INEXACT_MS);
-    for (const ms of endsMs) expect(Math.abs(ms - endedMs)).toBeLessThanOrEqual(3 * heartbeatIntervalMs);
-  }
-
-  /** For each link, the ID of the only node whose datagrams pass, or 0. */
-  const senders = fc.array(fc.constantFrom(0, 1, 2), { minLength: 2, maxLength: 2 });
-  const phases = fc.array(fc.tuple(senders, upTo(suspicionTimeoutMs)), { minLength: 1, maxLength: 4 });
-
-  it('links that work in one direction at a time do not prolong the contact', () =>
-    fc.assert(
-      fc.property(upTo(heartbeatIntervalMs), phases, (forMs, phases) => {
-        const world = together(forMs);
-        const endedMs = world.nowMs;
-        for (const [senders, durationMs] of phases) {
-          world.passes = ({ from, link }) => from === senders[link];
-          world.run(5 * heartbeatIntervalMs + durationMs);
-        }
-        expectSameContact(world, endedMs);
-        for (const { silences } of world.nodes) expect(silences.at(-1)?.isSilent).toBe(true);
-      }),
-      { numRuns: 30 },
-    ));
-
-  it('both nodes see a contact that returns for three heartbeat intervals', () =>
-    fc.assert(
-      fc.property(upTo(heartbeatIntervalMs), upTo(2 * suspicionTimeoutMs), (forMs, outageMs) => {
-        const world = together(forMs);
-        world.passes = () => false;
-        world.run(outageMs);
-        world.passes = () => true;
-        world.run(3 * heartbeatIntervalMs);
-        expectSameContact(world, world.nowMs);
-      }),
-      { numRuns: 30 },
-    ));
-
-  it('a brief contact that one node sees is seen by the other within a round trip', () => {
-    const world = together(0);
-    const hasContact = ({ core }: LinksWorld['nodes'][number]): boolean =>
-      (core.view(world.nowMs).links[0]?.contactMsAgo ?? 0) <= heartbeatIntervalMs;
-    world.passes = () => false;
-    world.run(suspicionTimeoutMs - heartbeatIntervalMs / 2);
-    world.passes = () => true;
-    while (!world.nodes.some(hasContact)) world.run(1);
-    world.run(2);
-    expect(world.nodes.map(hasContact)).toEqual([true, true]);
+  const role = fc.record({
+    /** The share of the datagrams from this node that is lost on each link, in percent. */
+    losses: fc.array(fc.constantFrom(0, 50, 90, 99, 100, 100), { minLength: 2, maxLength: 2 }),
+    stallMs: fc.oneof(fc.constant(0), fc.nat(suspicionTimeoutMs)),
+    hasPeer: fc.constantFrom(true, true, true, false),
   });
-});
+  const phase = fc.record({ roles: fc.tuple(role, role), durationMs: fc.nat(3 * leadMs) });
 
-it.each([
-  ['a reply after a few lost ones confirms the previous reply', [1000, 1700, 2400], 1900],
-  ['replies that are further apart show no contact', [1000, 1900, 2800], 0],
-])('%s', (_, repliesMs, endsAtMs) => {
-  const contact = new ContactTracker(100, 0);
-  for (const atMs of repliesMs) contact.noteReply(0, atMs, atMs);
-  expect(contact.endsAtMs).toBe(endsAtMs);
+  it('the nodes differ by at most the lead at every moment', () =>
+    fc.assert(
+      fc.property(fc.array(phase, { maxLength: 6 }), fc.nat(), (phases, seed) => {
+        const world = together();
+        const random = seededRandom(seed);
+        let differenceMs = 0;
+        for (const { roles, durationMs } of phases) {
+          world.passes = ({ from, link }) => random.below(100) >= (roles[from - 1]?.losses[link] ?? 0);
+          roles.forEach(({ stallMs, hasPeer }, index) => {
+            world.at(index).stalledUntilMs = world.nowMs + stallMs;
+            setRing(world, world.at(index), hasPeer);
+          });
+          for (let ms = 0; ms < durationMs; ms += 1) {
+            world.run(1);
+            differenceMs = Math.max(differenceMs, Math.max(...agesMs(world)) - Math.min(...agesMs(world)));
+          }
+        }
+        expect(differenceMs).toBeLessThanOrEqual(leadMs + INEXACT_MS);
+      }),
+      { numRuns: 25 },
+    ));
+
+  it('links that work in one direction do not prolong the contact', () => {
+    const world = together();
+    world.passes = ({ from }) => from === 1;
+    world.run(3 * leadMs);
+    for (const ageMs of agesMs(world))
+      expect(Math.abs(ageMs - 3 * leadMs)).toBeLessThanOrEqual(2 * heartbeatIntervalMs);
+  });
+
+  it('contact stands still after a removal from the ring, and catches up at once when the peer has rejoined', () => {
+    const world = together();
+    setRing(world, world.at(0), false);
+    world.run(6 * leadMs);
+    expect(Math.min(...agesMs(world))).toBeGreaterThanOrEqual(5 * leadMs - INEXACT_MS);
+    setRing(world, world.at(0), true);
+    world.run(2 * heartbeatIntervalMs);
+    expect(Math.max(...agesMs(world))).toBeLessThanOrEqual(2 * heartbeatIntervalMs);
+  });
+
+  it('a peer that restarts after its removal has contact before it rejoins', () => {
+    const world = together();
+    setRing(world, world.at(0), false);
+    world.run(3 * leadMs);
+    world.restart(1);
+    world.run(3 * leadMs);
+    expect(Math.max(...agesMs(world))).toBeLessThanOrEqual(2 * heartbeatIntervalMs);
+  });
 });

@@ -27,6 +27,7 @@ const messages: fc.Arbitrary<LinkMessage> = fc.oneof(
     seq: positive,
     echoSeq: count,
     echoHeldUs: count,
+    contactAgeMs: count,
     echoSession: word,
     paddingBytes: fc.nat({ max: 3000 }),
     longestArrived: word,

@@ -49,6 +49,8 @@ export interface Heartbeat {
   readonly echoHeldUs: number;
   /** Short ID of the recipient's session whose heartbeat this message acknowledges. See {@link sessionMark}. */
   readonly echoSession: number;
+  /** The time since the sender's last contact with the recipient. See `contact-tracker.ts`. */
+  readonly contactAgeMs: number;
   /** The number of padding bytes. */
   readonly paddingBytes: number;
   readonly longestArrived: number;

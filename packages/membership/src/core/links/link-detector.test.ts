@@ -10,6 +10,7 @@ const answer = (seq: number, echoSeq: number): Heartbeat => ({
   seq,
   echoSeq,
   echoHeldUs: 0,
+  contactAgeMs: 0,
   echoSession: 1,
   paddingBytes: 0,
   longestArrived: 0,

@@ -4,7 +4,7 @@
  * A "proof" is a heartbeat from the peer that echoes a newer local heartbeat than any before, which shows that the link
  * works in both directions. A one-way link is therefore down on both sides. An echo of a heartbeat older than the
  * suspicion timeout is not a proof. Stalls of the local event loop do not count against the peer, up to a limit: see
- * {@link LinkDetector.discountStall}.
+ * {@link LinkDetector.limitSilence}.
  */
 import type { Heartbeat } from './link-codec.ts';
 
@@ -73,6 +73,11 @@ export class LinkDetector {
   unansweredSinceMs(untilMs: number): number {
     if (untilMs > this.deafUntilMs) return this.#heardAtMs;
     return Math.max(this.#heardAtMs - this.#peerWaitedMs, this.#answeredSentAtMs);
+  }
+
+  /** The consecutive replies since the link went down. */
+  get repliesInRow(): number {
+    return this.#proofsInRow;
   }
 
   get state(): LinkState {
@@ -158,11 +163,9 @@ export class LinkDetector {
     return this.#silentSinceMs + timeoutMs;
   }
 
-  /**
-   * Discounts a local stall of `stalledMs` from the suspicion timer. After a long stall, the timer restarts from zero.
-   */
-  discountStall(stalledMs: number, restartsWindow: boolean, nowMs: number): void {
-    this.#silentSinceMs = restartsWindow ? nowMs : Math.min(nowMs, this.#silentSinceMs + stalledMs);
+  /** Sets the suspicion timer back to at most `silentMs`, because this node could not listen for a while. */
+  limitSilence(silentMs: number, nowMs: number): void {
+    this.#silentSinceMs = Math.max(this.#silentSinceMs, nowMs - Math.max(0, silentMs));
   }
 
   /** Marks the link as down. The caller decides when it has timed out. */

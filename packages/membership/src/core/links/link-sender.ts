@@ -201,6 +201,7 @@ export class LinkSender {
       type: 'heartbeat',
       ...detector.nextHeartbeat(nowMs),
       echoSession: sessionMark(session.session),
+      contactAgeMs: peer.contact.ageMs(nowMs),
       paddingBytes: Math.max(probeBytes, peer.padsHeartbeats(link, nowMs) ? SAFE_PADDING_BYTES : 0),
       longestArrived: probe.longestArrived(nowMs),
       flooded: peer.floods.isLocal(link, nowMs),

@@ -7,11 +7,10 @@
  * `docs/internals/membership/protection.md`.
  */
 import { assert, assertNever, type Incarnation, type NodeId, type Random, t } from '@nyx/foundation';
-import type { LinkView } from '../../contract.ts';
+import type { LinkView, RingMember } from '../../contract.ts';
 import type { Keyring } from '../protection/keyring.ts';
 import { type ArrivedDatagram, DatagramAdmission } from './admission.ts';
 import { ConflictingPeers } from './conflicting-peers.ts';
-import { REPLIES_FOR_CONTACT } from './contact-tracker.ts';
 import { DropLedger } from './drop-ledger.ts';
 import { DuplicateNodes } from './duplicate-nodes.ts';
 import { FrameReceiver } from './frame-receiver.ts';
@@ -41,6 +40,8 @@ const FOLLOWER_SLACK = 1 / 8;
 /** Number of extra heartbeats per interval on a link that has missed a reply, subject to `ASK_INTERVAL_MIN_MS`. */
 const ASKS_IN_INTERVAL = 4;
 const ASK_INTERVAL_MIN_MS = 10;
+/** A suspected peer responds again after this many replies. A link that recovers in one direction delivers a single old one. */
+const REPLIES_FOR_RETURN = 2;
 
 export class LinksCore {
   /** Number of datagrams that were authentic and from a verified session, and so neither forged nor replayed. */
@@ -188,6 +189,14 @@ export class LinksCore {
    */
   noteQuorum(quorate: boolean): void {
     this.#sender.quorate = quorate;
+  }
+
+  /** Records the members of this node's ring. See `ContactTracker.noteRing`. */
+  noteMembers(members: readonly RingMember[]): void {
+    for (const { id, handshake, contact } of this.#peers) {
+      const incarnation = handshake.accepted?.incarnation;
+      contact.noteRing(members.some((member) => member.node === id && member.incarnation === incarnation));
+    }
   }
 
   view(nowMs: number): LinksView {
@@ -340,18 +349,18 @@ export class LinksCore {
     const gapMs = peer.isInDoubt(link, nowMs) ? detector.silentMs(nowMs) : null;
     const finding = detector.onHeartbeat(heartbeat, echoesUs, nowMs);
     if (finding === 'proof' && gapMs !== null) this.#stallMeter.widen(gapMs, nowMs);
-    const replies = finding === 'nothing' ? 0 : peer.contact.noteReply(link, detector.answeredSentAtMs, nowMs);
-    // The return of a suspected peer restarts this node's fencing turns, so the peer must see it too.
-    if (peer.isReportedSilent && replies >= (peer.isReachable ? 1 : REPLIES_FOR_CONTACT))
-      this.#reportSilence(peer, false);
+    // The peer sent its reply no earlier than this, however long either heartbeat was under way.
+    const repliedMs = detector.answeredSentAtMs + heartbeat.echoHeldUs / 1000;
+    const isCatchingUp = finding !== 'nothing' && peer.contact.noteReply(repliedMs - heartbeat.contactAgeMs, nowMs);
+    const responds = finding !== 'nothing' && (peer.isReachable || detector.repliesInRow >= REPLIES_FOR_RETURN);
+    if (peer.isReportedSilent && responds) this.#reportSilence(peer, false);
     if (finding === 'rise') this.#onLinkUp(peer, link);
     if (finding !== 'nothing') this.#traceIfAny(this.#sender.multicast.onReport(peer, link, heartbeat.multicast));
     // While a link is down, reply to heartbeats immediately, so that it comes up within a few round trips. Always reply
     // to a peer with a shorter heartbeat interval: this node's own heartbeats are too rare for that peer's timeouts.
-    // After a gap, both nodes find the new contact within a round trip, so that it can hardly end between the two.
     const wantsAnswer =
       heartbeat.asks ||
-      (replies > 0 && replies <= REPLIES_FOR_CONTACT && !isHeldDown) ||
+      (isCatchingUp && !isHeldDown) ||
       peer.hasShorterInterval ||
       (detector.state === 'down' && !isHeldDown && (finding === 'proof' || heartbeat.echoSeq === 0));
     // Following the irregular heartbeats of a flooded link would leave gaps between the replies on the other links.
@@ -441,8 +450,15 @@ export class LinksCore {
       this.#stalledAtMs = nowMs;
       this.#trace({ type: 'stalled', stallMs: Math.round(latenessMs) });
     }
+    const { heartbeatIntervalMs, suspicionTimeoutMs } = this.#configuration.timing;
     for (const peer of this.#peers) {
-      for (const detector of peer.detectors) detector.discountStall(latenessMs, finding === 'stalled', nowMs);
+      peer.detectors.forEach((detector, link) => {
+        // The delay has hidden no reply if heartbeats were unanswered before it, because a reply would be in the socket now.
+        if (this.#stallMeter.isTimeoutLong && peer.isInDoubt(link, nowMs - latenessMs)) {
+          if (finding === 'stalled')
+            detector.limitSilence(suspicionTimeoutMs - INTERVALS_AFTER_STALL * heartbeatIntervalMs, nowMs);
+        } else detector.limitSilence(finding === 'stalled' ? 0 : detector.silentMs(nowMs) - latenessMs, nowMs);
+      });
     }
   }
 

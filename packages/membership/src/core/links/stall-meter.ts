@@ -39,6 +39,14 @@ export class StallMeter {
     return this.#baseTimeoutMs * SUSPICION_CAP_FACTOR;
   }
 
+  /**
+   * True if the timeout outlasts the memory of a delay, as with the profile `vm`. Such a timeout already allows for long
+   * pauses, and each extension would make this node late for its fencing turn.
+   */
+  get isTimeoutLong(): boolean {
+    return this.#baseTimeoutMs > MEMORY_MS;
+  }
+
   /** Records and classifies the lateness of a timer that has just fired. */
   observe(latenessMs: number, nowMs: number): 'punctual' | 'late' | 'stalled' {
     if (latenessMs <= ORDINARY_LATENESS_MS) return 'punctual';
@@ -60,6 +68,7 @@ export class StallMeter {
 
   /** Returns the effective suspicion timeout. */
   timeoutMs(nowMs: number): number {
+    if (this.isTimeoutLong) return this.#baseTimeoutMs;
     const worst = this.#worst.find(({ atMs }) => nowMs - atMs <= MEMORY_MS);
     return Math.min(this.capMs, this.#baseTimeoutMs + (worst?.latenessMs ?? 0) * WIDENING_PER_LATENESS);
   }

@@ -3,10 +3,7 @@ import { OPEN_BYTES_MAX } from '@nyx/membership/core/links/reassembler';
 import { DEFAULT_RING_LIMITS } from '@nyx/membership/core/ring/options';
 import { NO_FAULTS, type Scenario } from '../../scenario/scenario.ts';
 
-/**
- * The maximum difference between the times at which two nodes detect that they lost each other. Covers two heartbeats,
- * a join and a busy host.
- */
+/** The maximum difference between the last contacts of two nodes with this timing, without a margin for a busy host. */
 export const DETECTION_SKEW_MS = 350;
 
 export const ringScenario = (nodeCount: number): Scenario => ({

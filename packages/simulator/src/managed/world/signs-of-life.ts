@@ -36,8 +36,11 @@ export class SignsOfLife {
   silences(host: ManagedHost, lost: readonly string[]): Readonly<Record<string, Silence>> {
     const { body, clockMs } = host.ring;
     if (body instanceof NodeBody) return silencesOf(body.links(clockMs), lost);
-    const ages = lost.map((name) => [name, this.#heardMsAgo(host, this.#cluster.host(name))] as const);
-    return Object.fromEntries(ages.map(([name, ms]) => [name, { contactMsAgo: ms, repliedMsAgo: ms }]));
+    const silenceOf = (peer: ManagedHost): Silence => ({
+      contactMsAgo: body instanceof RingBody ? body.contactMsAgo(peer.id, clockMs) : 0,
+      repliedMsAgo: this.#heardMsAgo(host, peer),
+    });
+    return Object.fromEntries(lost.map((name) => [name, silenceOf(this.#cluster.host(name))]));
   }
 
   /** Returns how long ago the first host's ring daemon last heard from the second host. */

@@ -1,9 +1,10 @@
-/** Tests the order and the overlap of the two nodes' fencing turns when links fail in one direction, in each profile. */
+/** Tests the order and the overlap of the two nodes' fencing turns on links that fail in any way, in each profile. */
 import { fencingGracePeriodOf } from '@nyx/crm/core';
 import { assert } from '@nyx/foundation';
 import type { TimingProfile } from '@nyx/membership';
 import { TIMING_PROFILES } from '@nyx/membership/timing';
 import { describe, expect, it } from 'vitest';
+import { SeededRandom } from '../../src/world/seeded-random.ts';
 import type { Scene } from './scene.ts';
 import { LINKS, PROFILES, timedScene } from './timed-scene.ts';
 
@@ -88,8 +89,36 @@ function play(scene: Scene, profile: TimingProfile, changes: readonly Change[]):
   }
 }
 
+/** The share of the datagrams to a host that is lost. A stall or a burst of loss lasts up to one suspicion timeout. */
+type Loss = Readonly<Record<Change[1], number>> & { readonly comesInBursts?: true; readonly withStalls?: true };
+
+const HEAVY_LOSSES: Readonly<Record<string, Loss>> = {
+  '90 % of all datagrams': { active: 0.9, idle: 0.9 },
+  '97 % of all datagrams': { active: 0.97, idle: 0.97 },
+  '98 % of the datagrams to the active host': { active: 0.98, idle: 0 },
+  '98 % of the datagrams to the idle host': { active: 0.3, idle: 0.98 },
+  'datagrams in bursts': { active: 0.99, idle: 0.99, comesInBursts: true },
+  '90 % of all datagrams while the hosts stall': { active: 0.9, idle: 0.9, withStalls: true },
+};
+const SEEDS = [1, 2, 3, 4];
+
+/** Loses datagrams for up to two suspicion timeouts, and then cuts the links. */
+function loseThenCut(scene: Scene, profile: TimingProfile, loss: Loss, seed: number): void {
+  const { hosts, ring } = scene.cluster;
+  const random = new SeededRandom(`loss ${seed}`);
+  const someMs = () => random.unit() * TIMING_PROFILES[profile].suspicionTimeoutMs;
+  const activeId = scene.host(scene.placeOf('web') ?? '').id;
+  for (let phase = 0; phase < 4; phase++) {
+    const lossy = hosts.filter(() => !loss.comesInBursts || random.chance(0.7)).map(({ id }) => id);
+    ring.network.loses = ({ to }) => lossy.includes(to) && random.chance(to === activeId ? loss.active : loss.idle);
+    if (loss.withStalls) scene.cluster.stall(random.pick(hosts), someMs(), true);
+    scene.runFor(someMs() / 2);
+  }
+  ring.network.loses = () => true;
+}
+
 /** Lets every order fail, and checks that the turns in which the hosts try lie on one grid, and that no turn has both. */
-function expectSeparateTurns(profile: TimingProfile, active: string, changes: readonly Change[]): void {
+function expectSeparateTurns(profile: TimingProfile, active: string, fail: (scene: Scene) => void): void {
   let deviceWorks = true;
   const scene = started(profile, active, () => deviceWorks);
   const windows: { readonly host: string; readonly endMs: number }[] = [];
@@ -103,7 +132,9 @@ function expectSeparateTurns(profile: TimingProfile, active: string, changes: re
     },
   });
   deviceWorks = false;
-  play(scene, profile, changes);
+  fail(scene);
+  // An earlier attempt may belong to a partition that has ended since.
+  windows.length = 0;
   scene.runUntil(() => new Set(windows.map(({ host }) => host)).size === 2, 200_000, 'a turn of each host');
   const { detectionSkewMs } = scene.cluster.terms;
   // A window of 2.7 s, a check of 0.1 s and the devices' `power_timeout` of 3 s.
@@ -131,10 +162,31 @@ describe.each(PROFILES)('with timing: %s', (profile) => {
       scene.runFor(10_000);
       expect(scene.fenced, scene.trace()).toEqual([`fenced ${idle} by ${active}`]);
     });
+
+    it.each(SEEDS)(
+      'the active host fences first if the links lose half of the datagrams before they fail (%i)',
+      (seed) => {
+        const scene = started(profile, active, () => true);
+        loseThenCut(scene, profile, { active: 0.5, idle: 0.5 }, seed);
+        scene.runUntil(() => scene.fenced.length > 0);
+        scene.runFor(10_000);
+        expect(scene.fenced, scene.trace()).toEqual([`fenced ${idle} by ${active}`]);
+      },
+    );
+
+    it.each([0.3, 0.6, 0.85])('the active host fences first if it stalls at %f of the suspicion timeout', (at) => {
+      const scene = started(profile, active, () => true);
+      const { suspicionTimeoutMs } = TIMING_PROFILES[profile];
+      play(scene, profile, [[0, 'idle', LINKS]]);
+      scene.runFor(at * suspicionTimeoutMs);
+      scene.cluster.stall(scene.host(active), suspicionTimeoutMs / 8, true);
+      scene.runUntil(() => scene.fenced.length > 0);
+      expect(scene.fenced, scene.trace()).toEqual([`fenced ${idle} by ${active}`]);
+    });
   });
 
   it.each(Object.entries(LASTING))('the turns do not overlap if %s', (_, changes) =>
-    expectSeparateTurns(profile, 'node-2', changes),
+    expectSeparateTurns(profile, 'node-2', (scene) => play(scene, profile, changes)),
   );
 
   it.each(
@@ -142,8 +194,13 @@ describe.each(PROFILES)('with timing: %s', (profile) => {
       .flatMap((at) => [...healing('idle', 'active', at), ...healing('active', 'idle', at)])
       .map((changes) => [changes]),
   )('the turns do not overlap if one direction heals: %j', (changes) =>
-    expectSeparateTurns(profile, 'node-2', changes),
+    expectSeparateTurns(profile, 'node-2', (scene) => play(scene, profile, changes)),
   );
+
+  it.each(Object.entries(HEAVY_LOSSES))('the turns do not overlap if the links lose %s before they fail', (_, loss) => {
+    for (const seed of SEEDS)
+      expectSeparateTurns(profile, 'node-2', (scene) => loseThenCut(scene, profile, loss, seed));
+  });
 
   it.each([
     ['has lost its network', (scene: Scene) => scene.impair('node-1', 'no carrier')],
