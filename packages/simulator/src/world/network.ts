@@ -58,6 +58,8 @@ export class Network {
   readonly #linkCount: number;
   readonly #arrive: (packet: Packet) => void;
   character: NetworkCharacter = PERFECT_NETWORK;
+  /** When the network last dropped a packet, for any reason. */
+  droppedMs = Number.NEGATIVE_INFINITY;
   /** Packets for which this returns true are always dropped. */
   loses: (packet: Packet) => boolean = () => false;
   /** A copy of a multicast datagram is dropped if any of these returns true for it. */
@@ -161,16 +163,22 @@ export class Network {
   send(sent: OutgoingPacket): void {
     const packet: Packet = { ...sent, id: ++this.#sentCount, sentMs: this.#queue.nowMs };
     this.#record(packet);
-    const { from, to, link, bytes } = packet;
-    const { dropProbability, duplicateProbability } = this.character;
-    if (this.#cuts.size > 0 && this.#cuts.has(linkKey(from, to, link))) return;
-    if (this.#severed.size > 0 && this.#severed.has(wayKey(from, to))) return;
-    if (this.loses(packet)) return;
-    if (packet.isMulticast) for (const loses of this.multicastLosses) if (loses(packet)) return;
-    if (bytes.length > (this.#bytesMax.get(to) ?? Number.POSITIVE_INFINITY)) return;
-    if (this.#random.chance(dropProbability)) return;
+    if (this.#drops(packet)) {
+      this.droppedMs = this.#queue.nowMs;
+      return;
+    }
     this.#deliverLater(packet);
-    if (this.#random.chance(duplicateProbability)) this.#deliverLater(packet);
+    if (this.#random.chance(this.character.duplicateProbability)) this.#deliverLater(packet);
+  }
+
+  #drops(packet: Packet): boolean {
+    const { from, to, link, bytes } = packet;
+    if (this.#cuts.size > 0 && this.#cuts.has(linkKey(from, to, link))) return true;
+    if (this.#severed.size > 0 && this.#severed.has(wayKey(from, to))) return true;
+    if (this.loses(packet)) return true;
+    if (packet.isMulticast) for (const loses of this.multicastLosses) if (loses(packet)) return true;
+    if (bytes.length > (this.#bytesMax.get(to) ?? Number.POSITIVE_INFINITY)) return true;
+    return this.#random.chance(this.character.dropProbability);
   }
 
   #noteRoundTrip(left: NodeId, right: NodeId): void {

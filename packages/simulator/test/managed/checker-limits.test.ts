@@ -8,6 +8,19 @@ import { WITNESS } from '../../src/managed/world/documents.ts';
 import { SeededRandom } from '../../src/world/seeded-random.ts';
 import { document } from './documents.ts';
 import { Scene } from './scene.ts';
+import { PROFILES, timedScene } from './timed-scene.ts';
+
+it.each(PROFILES)(
+  'with timing: %s, a manager that misses messages on working links is found within seconds',
+  (profile) => {
+    const scene = timedScene(profile);
+    scene.runFor(16_000);
+    const manager = scene.host('node-2').manager ?? expect.fail();
+    manager.takeFromRing = () => {};
+    scene.submit('node-1', { type: 'standby', nodes: ['node-2'], stopServices: false });
+    expect(() => scene.runFor(5000)).toThrow('one DC and the same state');
+  },
+);
 
 it('a disk that has not seen its peer is excused only while that peer is in standby', () => {
   const run = new ReferenceCluster('bmc', 'node-1');

@@ -9,7 +9,12 @@ import type { ManagedChecker } from './checker.ts';
 
 /** Managers that have been in the same ring for this long must agree on the DC and the cluster state. */
 const AGREEMENT_MS = 15_000;
-/** In token timeouts. A cut that is too brief to end the ring delays a message for its duration, plus a retransmission. */
+/** How long after the last lost packet a message may still be under way. That covers a retransmission in every profile. */
+const DELIVERY_MS = 2000;
+/**
+ * How many token timeouts it may take while packets are being lost. Once one member has delivered a message, the token needs at
+ * most two more rotations for the others: one to retransmit it, and one to show that it is safe. A longer rotation ends the ring.
+ */
 const DELIVERY_TIMEOUTS = 2;
 
 export class ARingHasOneState implements ManagedChecker {
@@ -96,7 +101,9 @@ export class ARingHasOneState implements ManagedChecker {
     const { nowMs } = this.#cluster.queue;
     const sinceMs = this.#differsSince.get(key) ?? nowMs;
     this.#differsSince.set(key, sinceMs);
-    if (nowMs - sinceMs < DELIVERY_TIMEOUTS * this.#cluster.terms.ring.timing.tokenTimeoutMs) return;
+    const { ring, terms } = this.#cluster;
+    const dueMs = Math.max(sinceMs, ring.network.droppedMs) + DELIVERY_MS;
+    if (nowMs < Math.min(dueMs, sinceMs + DELIVERY_TIMEOUTS * terms.ring.timing.tokenTimeoutMs)) return;
     const words = hosts.map((host) => `${host.name} has ${marks.get(host.name)}`);
     throw new Violation(this.property, words.join('; '));
   }
