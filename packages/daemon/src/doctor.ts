@@ -48,6 +48,11 @@ export async function startDoctor({ ring, manager, agents, options, local, log }
     witnessNodes: () => manager.status().witness?.nodes,
     answeringPeers: () => manager.answeringPeers(),
     problems: () => manager.status().verdict.problems,
+    placement() {
+      const { settled, resources } = manager.status();
+      const started = resources.filter(({ state, managed }) => settled && managed && state === 'started');
+      return started.map(({ id, activeOn }) => ({ id, activeOn }));
+    },
     events: () => manager.eventsAfter(0),
     wallClock,
     log,

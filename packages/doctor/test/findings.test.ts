@@ -86,6 +86,7 @@ function healthy(id: 1 | 2): Changeable<HostFacts> {
 
 interface Cluster {
   events?: Examined['events'];
+  placement?: Examined['placement'];
   alpha: Changeable<HostFacts>;
   beta: Changeable<HostFacts>;
   clocksMs: [number, number];
@@ -124,6 +125,7 @@ function examined(change: (cluster: Cluster) => void): Examined {
   return {
     configuration: configurationOf(document),
     hosts: answered,
+    placement: cluster.placement,
     silent,
     lastFailoverTest,
     unmeasuredDevices,
@@ -240,6 +242,12 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   'other-manager-runs': ({ beta }) => beta.units?.push({ unit: 'pacemaker.service', isEnabled: true, isActive: true }),
   'other-manager-enabled': ({ beta }) =>
     beta.units?.push({ unit: 'corosync.service', isEnabled: true, isActive: false }),
+  'second-copy': (cluster) => {
+    cluster.document = `${DOCUMENT}resources:\n  wiki: { agent: "systemd:wiki" }\n`;
+    cluster.placement = [{ id: 'wiki', activeOn: ['alpha'] }];
+    for (const { units } of [cluster.alpha, cluster.beta])
+      units?.push({ unit: 'wiki.service', isEnabled: false, isActive: true });
+  },
   'only-observing': (cluster) => {
     cluster.document = `${DOCUMENT}observing: {}\n`;
     cluster.beta.units?.push({ unit: 'pacemaker.service', isEnabled: true, isActive: true });

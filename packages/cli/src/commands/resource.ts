@@ -28,7 +28,8 @@ export const cleanup: Command = {
   },
   details: [
     'The cluster then tries the failed resources again. Without RESOURCE, clears the failures of all resources.',
-    'If that could promote a failed replica while its last primary is not running, the command asks for confirmation.',
+    'The resources are probed again. If that finds a copy that was started by hand, the recovery interrupts the service.',
+    'If the cleanup could promote a failed replica while its last primary is not running, the command asks for confirmation.',
   ],
   examples: ['nyxctl cleanup res_nginx', 'nyxctl cleanup --node nyx-primary'],
   async run(context, [resource = null], options) {

@@ -1,7 +1,7 @@
 /** Defines a kind of finding: how it is detected in the host facts, its message, and the commands that fix it. */
 
 import type { ClusterConfiguration } from '@nyx/config';
-import type { FailoverTestResult, HealthProblem, HostFinding, WitnessStatus } from '@nyx/contract';
+import type { FailoverTestResult, HealthProblem, HostFinding, ResourceStatus, WitnessStatus } from '@nyx/contract';
 import { type NyxErrorCode, withoutPeriod } from '@nyx/foundation';
 import type { HostFacts } from './facts.ts';
 import type { OperationEvent } from './stop-time.ts';
@@ -41,6 +41,8 @@ export interface Examined {
   readonly witnessNodes?: WitnessStatus['nodes'] | undefined;
   /** The problems of the status. Undefined if the cluster is not running. */
   readonly problems?: readonly Pick<HealthProblem, 'code' | 'summary' | 'nextStep'>[] | undefined;
+  /** The nodes of each resource that ran undisturbed during the checks. Undefined if the cluster is not running. */
+  readonly placement?: readonly Pick<ResourceStatus, 'id' | 'activeOn'>[] | undefined;
   /** The event log. Undefined if the cluster is not running. */
   readonly events?: readonly OperationEvent[] | undefined;
 }

@@ -1,3 +1,5 @@
+import { serviceUnits } from '@nyx/agents/contract';
+import { type ClusterConfiguration, placedPrimitives } from '@nyx/config';
 import { listed, listedInFull, t } from '@nyx/foundation';
 import { type Examined, type ExaminedHost, type FindingKind, fromStatus, type Occurrence } from './finding-kind.ts';
 
@@ -7,8 +9,22 @@ const PACEMAKER_UNITS = ['pacemaker.service', 'corosync.service', 'pcsd.service'
 /** Debian's units of other cluster managers, which also move addresses and services between hosts. */
 const CONFLICTING_UNITS = [...PACEMAKER_UNITS, 'heartbeat.service', 'keepalived.service'];
 
+/** The systemd units that may run on only one node. The unit beside an OCF agent can be active without running anything. */
+function resourceUnits(configuration: ClusterConfiguration | null) {
+  const uses = (configuration ? placedPrimitives(configuration) : [])
+    .filter(({ primitive }) => !primitive.agent.startsWith('ocf:'))
+    .flatMap(({ primitive: { id, agent }, clone }) =>
+      serviceUnits(agent).map((unit) => ({ resource: id, unit, clone })),
+    );
+  return [...Map.groupBy(uses, ({ unit }) => unit).values()].flatMap((all) =>
+    all.length === 1 && !all[0]?.clone ? all : [],
+  );
+}
+
 /** The systemd units whose state each host reports. */
-export const EXAMINED_UNITS: readonly string[] = [NYX_UNIT, ...CONFLICTING_UNITS];
+export const examinedUnits = (configuration: ClusterConfiguration | null): readonly string[] => [
+  ...new Set([NYX_UNIT, ...CONFLICTING_UNITS, ...resourceUnits(configuration).map(({ unit }) => unit)]),
+];
 
 const UNFINISHED = 'NYX_CLUSTER_HANDOVER_UNFINISHED';
 
@@ -47,6 +63,26 @@ const conflictingUnitEnabled: FindingKind = {
       remedy: t`Disable the other cluster software.`,
       commands: [{ node, command: `systemctl disable ${units.join(' ')}` }],
     })),
+};
+
+/** No monitor runs on an idle node, so the cluster finds such a copy only with its next probe, and then restarts the service. */
+const secondCopy: FindingKind = {
+  severity: 'fault',
+  look: ({ configuration, hosts, placement = [] }) =>
+    resourceUnits(configuration).flatMap(({ resource, unit }) => {
+      const activeOn = placement.find(({ id }) => id === resource)?.activeOn;
+      if (!activeOn) return [];
+      return hosts
+        .filter(
+          ({ node, facts }) =>
+            !activeOn.includes(node) && facts.units?.some((each) => each.unit === unit && each.isActive),
+        )
+        .map(({ node }) => ({
+          nodes: [node],
+          message: t`${unit} is running on ${node}, although Nyx runs ${resource} on ${listed(activeOn)}: the next cleanup or probe will interrupt the service`,
+          remedy: t`Stop the second copy on ${node}: [[${node}# systemctl stop ${unit}]]`,
+        }));
+    }),
 };
 
 const onlyObserving: FindingKind = {
@@ -269,6 +305,7 @@ export const SERVICES = {
   'host-half-seen': hostHalfSeen,
   'other-manager-runs': conflictingUnitRuns,
   'other-manager-enabled': conflictingUnitEnabled,
+  'second-copy': secondCopy,
   'only-observing': onlyObserving,
   'handover-unfinished': fromStatus(UNFINISHED),
   'nyx-not-enabled': nyxNotEnabled,

@@ -27,7 +27,7 @@ import { isReadFault } from '@nyx/foundation/files';
 import type { RingStatus } from '@nyx/membership/client';
 import { readKeyFile } from '@nyx/membership/key-file';
 import type { HostFacts, PeerAddress } from '../core/facts.ts';
-import { EXAMINED_UNITS } from '../core/services.ts';
+import { examinedUnits } from '../core/services.ts';
 import { coupledAddresses } from './coupled-addresses.ts';
 import { downInterfaces } from './down-interfaces.ts';
 import { misnamedSectionsIn, pacemakerHandlersIn } from './drbd-handlers.ts';
@@ -113,7 +113,7 @@ export async function collectHostFacts(
   const [names, peers, units, chains, problems, secrets, devices, ring, disk, drbdHandlers] = await Promise.all([
     Promise.all(others.map(async ({ name }) => ({ node: name as string, addresses: await addressesNamed(name) }))),
     part(t`the host's connections to the other nodes`, peersOf(others, links, configuration), []),
-    part(t`the host's systemd services`, look.catalogue.units(...EXAMINED_UNITS), null),
+    part(t`the host's systemd services`, look.catalogue.units(...examinedUnits(configuration)), null),
     part(t`the host's firewall rules`, inputChains(), []),
     part(
       t`the agents and files that the configuration needs`,

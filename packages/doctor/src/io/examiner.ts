@@ -7,6 +7,7 @@
  * the same moment. That moment is used to compare their clocks.
  */
 
+import { isDeepStrictEqual } from 'node:util';
 import { type ClusterConfiguration, readConfiguration } from '@nyx/config';
 import type {
   DeviceTest,
@@ -23,7 +24,7 @@ import { GroupSurvey } from '@nyx/membership/survey';
 import { type Static, Type } from 'typebox';
 import { deviceReport, deviceTest } from '../core/device-report.ts';
 import { HostFacts } from '../core/facts.ts';
-import type { ExaminedHost, SilentNode } from '../core/finding-kind.ts';
+import type { Examined, ExaminedHost, SilentNode } from '../core/finding-kind.ts';
 import { judge } from '../core/findings.ts';
 import type { OperationEvent } from '../core/stop-time.ts';
 import { collectHostFacts, deviceAnswers, type HostCheckContext, type Intent } from './collect-host-facts.ts';
@@ -58,6 +59,8 @@ export interface ExaminerOptions {
   readonly witnessNodes?: () => WitnessStatus['nodes'] | undefined;
   readonly answeringPeers?: () => readonly string[];
   readonly problems?: () => readonly HealthProblem[];
+  /** The managed resources that are started, or none while the cluster is changing. */
+  readonly placement?: () => NonNullable<Examined['placement']>;
   readonly events?: () => readonly OperationEvent[];
   readonly wallClock: WallClock;
   readonly log: Log;
@@ -158,6 +161,7 @@ export class Examiner implements Doctor {
   async #examine(): Promise<Examination> {
     const { ring, lastFailoverTest, unmeasuredDevices, witnessNodes, problems, events, wallClock, look } =
       this.#options;
+    const placedBefore = this.#options.placement?.() ?? [];
     const hosts = await this.#askHosts();
     const configuration = this.configuration();
     for (const { id, targets } of configuration?.fencing.devices ?? []) {
@@ -182,6 +186,9 @@ export class Examiner implements Doctor {
         unmeasuredDevices: unmeasuredDevices(),
         witnessNodes: witnessNodes?.(),
         problems: problems?.(),
+        placement: this.#options
+          .placement?.()
+          .filter((now) => placedBefore.some((each) => isDeepStrictEqual(each, now))),
         events: configuration?.witness && events?.(),
       }),
     };
