@@ -82,6 +82,7 @@ export const maintenanceOn: Command = maintenance(true, {
   details: [
     'In maintenance mode, resources keep running but are not started, stopped, monitored or recovered. The mode persists across ' +
       'restarts until maintenance off. Without arguments, it applies to the whole cluster.',
+    'Operations that are already running are not interrupted. The command waits for them, so that you do not work beside an agent.',
     'While the whole cluster, or every resource, is in maintenance mode, lost nodes are not fenced automatically. A node that is ' +
       'still lost when maintenance mode ends is fenced then. Resources in maintenance mode keep running when nyxd is stopped.',
   ],

@@ -145,7 +145,13 @@ export function factLines(status: StatusView, options: ScreenOptions): string[] 
   const configuration = version === 0 ? 'cluster not created yet' : `version ${version}`;
   return [
     ...lines,
-    ...fact('DC', status.dc ?? 'none', columns, styles, status.dc === null ? styles.warn : undefined),
+    ...fact(
+      'DC',
+      status.dc === null ? 'none' : `${status.dc} (schedules the resources)`,
+      columns,
+      styles,
+      status.dc === null ? styles.warn : undefined,
+    ),
     ...fact('Config', configuration, columns, styles, version === 0 ? styles.warn : undefined),
     ...(release === null ? [] : fact('Nyx', printable(release), columns, styles)),
     ...replicaFacts(status, columns, styles),

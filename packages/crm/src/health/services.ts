@@ -79,8 +79,16 @@ import { unavailability, unavailableNodes } from './unavailable-nodes.ts';
 
 /** The health of a service. */
 export type ServiceHealth =
-  /** Only alerts get `stoppedMembers`, the members that are stopped on purpose. */
-  | { readonly is: 'up'; readonly node: string | null; readonly stoppedMembers?: readonly string[] }
+  /**
+   * Only alerts get `stoppedMembers`, the members that are stopped on purpose. `isOnlyProbed`: a resource is down, but the
+   * client probe succeeds.
+   */
+  | {
+      readonly is: 'up';
+      readonly node: string | null;
+      readonly stoppedMembers?: readonly string[];
+      readonly isOnlyProbed?: true;
+    }
   /**
    * Its state cannot be checked now. `unmonitoredOn` is the node that runs it, if that cannot launch its monitor.
    * `isRecovering`: it runs again, and its outage ends with the next response to its client probe.
@@ -275,7 +283,7 @@ export function assessResources(view: ServiceView, model: ClusterModel): Readonl
 function asServed(assessment: ResourceAssessment, nodes: readonly string[]): ResourceAssessment {
   const { health } = assessment;
   if (health.is !== 'down') return assessment;
-  return { ...assessment, fault: health, health: { is: 'up', node: nodes[0] ?? null }, nodes };
+  return { ...assessment, fault: health, health: { is: 'up', node: nodes[0] ?? null, isOnlyProbed: true }, nodes };
 }
 
 /** Corrects an assessment by the service's client probe. `places` are the nodes on which its first member may run. */

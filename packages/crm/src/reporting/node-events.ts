@@ -58,12 +58,14 @@ export const NODE_EVENTS = {
       t`the stop of ${listed(resources)} failed while ${node} was stalled or unfit; that has ended, so Nyx probes again instead of fencing`,
   ),
   'dc-changed': event<{ node: string; previous: string | null }>('dc', ({ node, previous }) =>
-    previous === null ? t`${node} is now the DC` : t`${node} took over from ${previous} as the DC`,
+    previous === null
+      ? t`${node} is now the DC, which schedules the resources`
+      : t`${node} took over from ${previous} as the DC, which schedules the resources`,
   ),
 
   /** `reason` is the explanation of the ring process. */
   'quorum-changed': event<{ quorate: boolean; reason: string }>('quorum', ({ quorate, reason }) =>
-    quorate ? t`Quorate: ${reason}` : t`Not quorate: ${reason}`,
+    quorate ? t`Quorum gained: ${reason}` : t`Quorum lost: ${reason}`,
   ),
   'cluster-rebooted': event<OfClusterStart>('quorum', ({ nodes, areOthersOff }) =>
     withOthersOff(t`the cluster is starting again after a reboot of ${listed(nodes)}`, areOthersOff),

@@ -212,17 +212,19 @@ export const SERVICE_EVENTS = {
       inParagraphs([joinSentences([describeDown(services, uncertain), describeCause(cause)]), renderPhrase(situation)]),
   ),
   // `stopped` lists the members that are stopped on purpose. With `count`, the downtime is the total of that many outages.
-  'service-back': event<Ended & { nodes: Names; stopped?: Names; cause?: Phrase; fenced?: string; count?: number }>(
-    'service-back',
-    ({ services, nodes, downtimeMs, isEstimated, stopped, cause, fenced, count }) =>
-      joinSentences([
-        describeReturn(services, nodes, downtimeMs !== 0 && !stopped),
-        stopped ? t`Stopped on purpose: ${listed(stopped)}.` : null,
-        count ? t`There were ${count} outages in a row.` : null,
-        describeDowntime(downtimeMs, isEstimated),
-        describeCause(cause),
-        fenced ? withPeriod(describeUnavailable({ node: fenced, state: 'fenced' })) : null,
-      ]),
+  'service-back': event<
+    Ended & { nodes: Names; stopped?: Names; cause?: Phrase; fenced?: string; count?: number; isOnlyProbed?: boolean }
+  >('service-back', ({ services, nodes, downtimeMs, isEstimated, stopped, cause, fenced, count, isOnlyProbed }) =>
+    joinSentences([
+      isOnlyProbed
+        ? t`The client probe of ${listed(services)} succeeds, but not all resources are known to run. If another server is answering, the outage continues.`
+        : describeReturn(services, nodes, downtimeMs !== 0 && !stopped),
+      stopped ? t`Stopped on purpose: ${listed(stopped)}.` : null,
+      count ? t`There were ${count} outages in a row.` : null,
+      isOnlyProbed ? null : describeDowntime(downtimeMs, isEstimated),
+      describeCause(cause),
+      fenced ? withPeriod(describeUnavailable({ node: fenced, state: 'fenced' })) : null,
+    ]),
   ),
   'problem-found': event<{ subjects: Names; texts: readonly Phrase[] }>('problem', ({ texts }) =>
     inParagraphs([

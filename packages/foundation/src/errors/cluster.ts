@@ -397,7 +397,8 @@ export const CLUSTER_ERRORS = {
   NYX_CLUSTER_LAUNCH_FAILED: {
     meaning:
       "A node cannot launch a resource's agent, for example because a secret is missing or /run is full. The node is fenced only if this keeps a service down that the other nodes can run.",
-    remedy: 'Fix the cause on that node. Nyx checks every few seconds, and then continues automatically.',
+    remedy:
+      'Fix the cause on that node. The agent is the script or systemd unit with which Nyx starts, stops and monitors the resource. Nyx checks every few seconds, and then continues automatically.',
   },
   NYX_CLUSTER_RESOURCE_BANNED: {
     meaning:

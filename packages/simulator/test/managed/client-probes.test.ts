@@ -139,6 +139,21 @@ describe('a service that answers', () => {
     expect(outages().filter(({ ongoing, outage }) => ongoing && outage?.endedAt === null)).toEqual([]);
   });
 
+  it('is not said to run again while a member is stopped, because another server may be answering', () => {
+    const { scene, clients } = probed({
+      isUnjudged: true,
+      agent: ({ resource, operation }) => (resource === 'notice' && operation === 'start' ? { exitCode: 1 } : null),
+    });
+    clients.isRefused = true;
+    const longer = PROBED.replace(/( +web: .*\n)/, '$1      notice: { agent: "ocf:heartbeat:Dummy" }\n');
+    scene.ask('node-2', { type: 'configure', document: longer, origin: 'nyx.yaml' });
+    scene.runFor(70_000);
+    clients.isRefused = false;
+    scene.runFor(70_000);
+    expect(scene.alerts.join()).toContain('another server');
+    expect(scene.alerts.join()).not.toMatch(/is running again|downtime/);
+  });
+
   it('is not down while its node is unreachable, and the blocked failover stays critical', () => {
     const withDisk = document('', 2, { hasClientProbe: true, resources: [...GROUP, 'data'] });
     const { scene, status, outages } = probed({ deviceWorks: () => false, document: withDisk });

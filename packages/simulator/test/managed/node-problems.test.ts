@@ -53,6 +53,14 @@ it('an alert about two problems with the same next step gives that step once', (
   expect(scene.alerts).toEqual([expect.stringMatching(/is too hot\. Replace the fan\. node-\d is too hot\.$/)]);
 });
 
+it('the only recipient is not told that it cannot be reached', () => {
+  const scene = Scene.started();
+  report(scene, 'node-2', [{ ...FAN, code: 'NYX_CLUSTER_ALERT_UNDELIVERED' }], ALERTED_MS);
+  expect(agreedProblems(scene)).toHaveLength(1);
+  report(scene, 'node-2', [], ALERTED_MS);
+  expect(scene.alerts).toEqual([]);
+});
+
 it('two reports about one subject are one problem', () => {
   const scene = Scene.started();
   for (const node of NODES)

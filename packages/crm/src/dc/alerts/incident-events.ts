@@ -119,6 +119,7 @@ export function backEntry(state: ClusterState, outages: readonly EndedOutage[], 
   const running = times.services.map((name) => healths.get(name)).filter((health) => health?.is === 'up');
   const nodes = [...new Set(running.flatMap(({ node }) => node ?? []))];
   const stopped = running.flatMap(({ stoppedMembers = [] }) => stoppedMembers);
+  const isOnlyProbed = running.some((health) => health.isOnlyProbed);
   const isFirst = !outages.some(isAlerted);
   const cause = causeEventOf(state, outages);
   const from = outages[0]?.node ?? null;
@@ -130,7 +131,13 @@ export function backEntry(state: ClusterState, outages: readonly EndedOutage[], 
   return {
     event: {
       code: 'service-back',
-      parameters: { ...times, nodes, ...(stopped.length > 0 && { stopped }), ...(isFirst && explanation) },
+      parameters: {
+        ...times,
+        nodes,
+        ...(stopped.length > 0 && { stopped }),
+        ...(isOnlyProbed && { isOnlyProbed }),
+        ...(isFirst && explanation),
+      },
     },
     node: nodes[0] ?? null,
     resource: times.services[0] ?? null,

@@ -78,10 +78,12 @@ export const problemBehind = (problems: readonly HealthProblem[], services: read
   problems.find((problem) => isOutage(problem) && problem.services.some((id) => services.includes(id)));
 
 /** Whether an operator must act on the problem, and learns that from no other alert. */
-function needsAlert(state: ClusterState, problem: HealthProblem): boolean {
+function needsAlert({ state, configuration }: ConfiguredState, problem: HealthProblem): boolean {
   const kind = kindOfProblem(problem);
   if (problem.nextStep === null || problem.code === ('NYX_CLUSTER_MULTIPLY_ACTIVE' satisfies NyxErrorCode))
     return false;
+  // The only recipient would get this alert when it is no longer true, followed by its recovery alert.
+  if (problem.code === ('NYX_CLUSTER_ALERT_UNDELIVERED' satisfies NyxErrorCode)) return configuration.alerts.length > 1;
   // A missing secret can leave a service unknown, which causes no outage alert.
   if (problem.code === ('NYX_HOST_SECRET_MISSING' satisfies NyxErrorCode))
     return !reportingOf(state).incidents.some(
@@ -132,7 +134,7 @@ export function assessProblems(view: ConfiguredState, problems: readonly HealthP
   const alertable = new Map<string, HealthProblem>();
   for (const [subject, all] of problemsBySubject(state, problems ?? [])) {
     const open = all.filter(({ acknowledgment }) => acknowledgment === null);
-    const problem = open.find((each) => needsAlert(state, each));
+    const problem = open.find((each) => needsAlert(view, each));
     if (problem) alertable.set(subject, problem);
     if (open.length === 0) healths.delete(subject);
     else healths.set(subject, problem ? { ...OUTAGE, node: problem.nodes[0] ?? null, cause: null } : { is: 'stopped' });

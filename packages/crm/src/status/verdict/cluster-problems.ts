@@ -150,8 +150,8 @@ function membershipProblems(facts: HealthFacts, warned: readonly ProblemDraft[])
         state: facts.isCurrent ? 'no-redundancy' : 'unknown',
         severity: 'critical',
         summary: quorum.quorate
-          ? t`This partition is waiting for other nodes and starts no resources.`
-          : t`This partition has no quorum and starts no resources.`,
+          ? t`The reachable nodes are waiting for other nodes, and start no resources.`
+          : t`The reachable nodes have no quorum, and start no resources.`,
         causes: [wait?.summary ?? quorum.reason],
         // Only with a witness is there more to say than the number of votes.
         isSelfExplanatory: !quorum.quorate && !facts.status.witness && facts.isCurrent,
