@@ -39,13 +39,15 @@ export function reviewRetries(view: TrialView & Moment): RetryReview {
   const known = new Map<string, RetryProgress>(state.retries.map((retry) => [retry.service, retry]));
   const next = new Map<string, RetryProgress>();
   const stranded: Facts[] = [];
+  const waiting: { readonly facts: Facts; readonly progress: RetryProgress }[] = [];
   for (const service of serviceLayout(configuration).services) {
     const before = known.get(service.id);
     const facts = factsOf(view, service, before?.attempts ?? 0);
     const progress = before && withoutAttempt(view, before, facts);
     if (progress) next.set(service.id, progress);
     const isStranded = facts.missing.length > 0 && facts.waivable.length > 0 && !facts.isBusy;
-    if (isStranded && progress?.phase !== 'waiting') stranded.push(facts);
+    if (progress?.phase === 'waiting') waiting.push({ facts, progress });
+    else if (isStranded) stranded.push(facts);
   }
   const waived = chooseAttempts(view, stranded).flatMap(({ service, instances, untried: others }) => {
     const { id, attempts, missing } = service;
@@ -60,6 +62,18 @@ export function reviewRetries(view: TrialView & Moment): RetryReview {
     next.set(id, { ...base, attempts: attempts + 1, phase: 'trying', durationMs: 0 });
     return instances.map(({ resource, node }) => ({ resource, node }));
   });
+  // An attempt counts for each service that lacks the resource. Otherwise a shared one would be tried once for each of them.
+  const tried = new Set(waived.map(({ resource }) => resource));
+  for (const { facts, progress } of waiting) {
+    if (!facts.missing.some((name) => tried.has(name))) continue;
+    next.set(facts.id, {
+      ...progress,
+      attempts: facts.attempts + 1,
+      phase: 'trying',
+      sinceMs: clusterMs,
+      durationMs: 0,
+    });
+  }
   const changed = [...next.values()].filter((each) => each !== known.get(each.service));
   const ended = [...known.keys()].filter((service) => !next.has(service));
   const ends = [...next.values()].flatMap((each) => (isOver(each, clusterMs) ? [] : each.sinceMs + each.durationMs));
