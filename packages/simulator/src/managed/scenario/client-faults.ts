@@ -36,6 +36,8 @@ interface Fault {
   /** The code of the event that must be the cause of the outage, or `null` if clients must notice nothing. */
   readonly cause: string | null;
   readonly isPlanned?: true;
+  /** With two nodes, the probes cannot tell it from a fault that affects all clients, so the history may list a possible outage. */
+  readonly isAmbiguous?: true;
   readonly strike: (scene: Scene) => void;
 }
 
@@ -162,6 +164,7 @@ const FAULTS: Readonly<Record<string, Fault>> = {
   cleanup: { cause: null, strike: ({ ask }) => ask({ type: 'cleanup', resource: null, node: null }) },
   'failing probe of one node': {
     cause: null,
+    isAmbiguous: true,
     strike({ cluster, clients, random, wait }) {
       clients.blind.add(random.pick(cluster.hosts));
       wait(20_000);
@@ -218,13 +221,14 @@ export class ClientFaults implements ManagedChecker {
     } while (cluster.queue.nowMs < untilMs);
   }
 
-  #judge({ cause, isPlanned }: Fault, known: readonly number[], unservedMs: number): string | false {
+  #judge({ cause, isPlanned, isAmbiguous }: Fault, known: readonly number[], unservedMs: number): string | false {
     const [found, ...others] = this.#outages().filter(({ id }) => !known.includes(id));
     const seen = `the client had no response for ${unservedMs} ms`;
     if (!found?.outage)
       return (
         unservedMs > (cause === 'outage-began' ? HANG_ERROR_MS : PROBE_ERROR_MS) && `${seen}, but no outage is listed`
       );
+    if (isAmbiguous && this.#cluster.hosts.length === 2 && !found.outage.certain && others.length === 0) return false;
     if (unservedMs === 0 || others.length > 0) return `${seen}, but ${1 + others.length} outages are listed`;
     const { code } = this.#history().incident(found.id)?.events[0] ?? {};
     if (code !== cause) return `the cause of the outage is ${code}: ${found.cause.message}`;
