@@ -24,14 +24,17 @@ afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 const fileName = (name: string): string => name.replaceAll(/[^a-z-]+/g, '-');
 
-/** Runs the commands and returns a terminal transcript. */
+/** Runs the commands and returns a terminal transcript. Of the notes, it has those about constraints. */
 async function conversation(path: string, asked: readonly (readonly string[])[]): Promise<string> {
   const answers: string[] = [];
   for (const argv of asked) {
-    const { code, stdout } = await runHere(...argv, '--cib', path);
+    const { code, stdout, stderr } = await runHere(...argv, '--cib', path);
     expect(code).toBe(0);
+    const suggested = /nyxctl what-if "(.*)" --cib/.exec(stdout)?.[1];
+    if (suggested) expect(await runHere('what-if', suggested, '--cib', path)).toMatchObject({ code: 0 });
     const words = argv.map((word) => (/[ "]/.test(word) ? JSON.stringify(word) : word));
-    answers.push(`$ nyxctl ${words.join(' ')}\n${stdout.replaceAll(path, 'cib.xml')}`);
+    const omissions = stderr.match(/^Line .*<rsc_.*\n/gm)?.join('') ?? '';
+    answers.push(`$ nyxctl ${words.join(' ')}\n${omissions}${stdout.replaceAll(path, 'cib.xml')}`);
   }
   return answers.join('\n');
 }

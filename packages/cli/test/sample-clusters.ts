@@ -5,7 +5,7 @@ const present = (id: string, name: string, history: string): string =>
   `<node_state id="${id}" uname="${name}" in_ccm="true" crmd="online" join="member" expected="member">
      <lrm id="${id}"><lrm_resources>${history}</lrm_resources></lrm>
    </node_state>`;
-const FENCER = 'class="stonith" type="fence_dummy"';
+const FENCER = 'class="stonith" type="fence_virsh"';
 const DUMMY = 'class="ocf" provider="heartbeat" type="Dummy"';
 const known = (resource: string, operation: string, code: number): string =>
   `<lrm_resource id="${resource}" ${resource === 'power' ? FENCER : DUMMY}>
@@ -30,6 +30,10 @@ export const CIB = `<cib have-quorum="true" dc-uuid="1">
     ${present('2', 'west', known('disk', 'monitor', 7) + known('web', 'monitor', 7) + known('power', 'start', 0))}
   </status>
 </cib>`;
+
+/** What a command with `--cib` says about {@link CIB} before its answer. */
+export const CIB_NOTE =
+  'The answer is for the configuration that the import would make. It ignores or changes: <primitive> power.\n';
 
 /** The same cluster as a Nyx configuration file. */
 export const CONFIGURATION = `cluster: demo

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type NyxctlFixture, nyxctlFixture, runHere, timeless } from './nyxctl-fixture.ts';
-import { CIB, CONFIGURATION } from './sample-clusters.ts';
+import { CIB, CIB_NOTE, CONFIGURATION } from './sample-clusters.ts';
 
 let fixture: NyxctlFixture;
 let cib: string;
@@ -28,7 +28,7 @@ describe('simulating from a file', () => {
     ['nothing', [], 'nothing'],
   ])('%s', async (_what, argv, name) => {
     const { code, stdout, stderr } = await runHere('what-if', '--cib', cib, '--at', '2026-01-01T00:00:00Z', ...argv);
-    expect(stderr).toBe('');
+    expect(stderr).toBe(CIB_NOTE);
     expect(code).toBe(name === 'fencing-fails' ? 1 : 0);
     await expect(stdout).toMatchFileSnapshot(golden(name));
   });

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { statuses } from '@nyx/api/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type NyxctlFixture, nyxctlFixture, runHere, timeless } from './nyxctl-fixture.ts';
-import { CIB, CONFIGURATION } from './sample-clusters.ts';
+import { CIB, CIB_NOTE, CONFIGURATION } from './sample-clusters.ts';
 
 const PREFERRED = '<rsc_location id="prefer-west" rsc="service" node="west" score="50"/>';
 const FAILED = `<lrm_rsc_op id="web_monitor_10000" operation="monitor" interval="10000" call-id="3" rc-code="7"
@@ -44,7 +44,7 @@ describe('on a file', () => {
     ['what-if-nothing', () => ['what-if', 'set', 'web', 'priority=5', '--cib', files.plain]],
   ])('%s', async (name, argv) => {
     const { code, stdout, stderr } = await runHere(...argv());
-    expect([code, stderr]).toEqual([0, '']);
+    expect([code, stderr]).toEqual([0, name === 'why-draft' ? '' : CIB_NOTE]);
     await expect(timeless(stdout, fixture)).toMatchFileSnapshot(`golden/${name}.txt`);
   });
 
@@ -52,7 +52,7 @@ describe('on a file', () => {
     const { stdout } = await runHere('why', 'service', '--cib', files.preferring, '--json');
     const { reasons, suggestion, members } = JSON.parse(stdout);
     expect(reasons[0]).toEqual({ sentence: 'constraint prefer-west prefers west for service (50)', depth: 0 });
-    expect(suggestion).toMatchObject({ assumption: 'set service resource-stickiness=51' });
+    expect(suggestion).toMatchObject({ assumption: 'set service stickiness=51' });
     expect(members[0].candidates[0]).toMatchObject({ node: 'west', verdict: 'chosen', score: 50 });
   });
 });

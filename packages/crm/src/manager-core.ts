@@ -552,7 +552,7 @@ export class ManagerCore {
     const endsWait = command.type === 'recover' && this.#isWaiting;
     const refusal = endsWait
       ? recoveryRefusal(this.#ownContext(), command.confirm)
-      : refusalBeforeSending(this.#memberView(), command, this.#options.self.name);
+      : refusalBeforeSending(this.#memberView(), command, this.#ownContext());
     if (refusal) {
       this.#effects.replies.push({ commandId, refusal });
       return;

@@ -6,12 +6,18 @@
 import type { ClusterConfiguration, NodeConfiguration } from '@nyx/config';
 import { DEFAULT_KEY_FILE, DEFAULTS, LIMITS, mayMigrate, PORTS, placedPrimitives } from '@nyx/config';
 import { hasSecret, nodeId, nodeName } from '@nyx/foundation';
-import { type ClusterModel, readCib, withPresentSettings, type XmlElement } from '@nyx/scheduler';
+import {
+  type Cib,
+  type ClusterModel,
+  RESOURCE_DEFAULTS,
+  readCib,
+  withPresentSettings,
+  type XmlElement,
+} from '@nyx/scheduler';
 import { convertAlerts } from './convert-alerts.ts';
 import { convertConstraints } from './convert-constraints.ts';
 import { convertCorosync, listedNode, type MembershipSettings } from './convert-corosync.ts';
 import { convertFencing, withoutFenceDevices } from './convert-fencing.ts';
-import { generalTimeoutMs } from './convert-operations.ts';
 import { convertMeta, convertResource, convertWhen, type ResourceConversion } from './convert-resources.ts';
 import { type CorosyncConf, valueAt } from './corosync-conf.ts';
 import { type DrbdBan, holderOf, isDrbdBan, judgeDrbdBan } from './drbd-bans.ts';
@@ -28,9 +34,6 @@ export interface ConvertedCluster extends Pick<ResourceConversion, 'nameOf' | 'n
   /** The nodes whose addresses are unknown. The configuration has an invalid placeholder address for them. */
   readonly withoutLinks: readonly string[];
 }
-
-/** Pacemaker's defaults, where they differ from Nyx's. */
-const PACEMAKER_DEFAULTS = { stickiness: 0, migrationThreshold: null, failureTimeoutMs: null } as const;
 
 /** A placeholder that fails validation, so that the operator cannot forget to replace it. */
 const UNKNOWN_ADDRESS = '0.0.0.0';
@@ -52,7 +55,7 @@ export interface ConversionOptions {
  * `configuration` element, which also has the settings that the scheduler model omits.
  */
 export function convertCluster(
-  given: ClusterModel,
+  given: Cib,
   conf: CorosyncConf,
   {
     written,
@@ -62,14 +65,15 @@ export function convertCluster(
     acceptsDataLoss = false,
   }: ConversionOptions = {},
 ): ConvertedCluster {
-  const model = withPresentSettings(given, isFixedByImport);
+  const model = { ...given, ...withPresentSettings(given, isFixedByImport) };
   const decisions = new Decisions();
   const secrets = new Map<string, string>();
   const members = model.nodes;
   const corosync = withNodeAddresses(withoutLoopbackLinks(conf, decisions), members, addresses, decisions);
   const conversion = { ...namesIn(model, members, decisions), model, decisions, parameter: secretsInto(secrets) };
   const nodes = members.map((node, index) => convertNode(node, index, conversion.nodeNameOf, corosync));
-  const membership = convertCorosync({ corosync, members, options: model.options, written, beside, decisions });
+  const { options, writtenOptions } = model;
+  const membership = convertCorosync({ corosync, members, options, writtenOptions, beside, decisions });
   const configuration = withoutConstraints(conversion, membership, {
     cluster: clusterName(valueAt(corosync, 'totem.cluster_name') ?? model.clusterName),
     nodes,
@@ -84,6 +88,7 @@ export function convertCluster(
         const node = members.find((each) => each.name === name || each.id === name);
         return node ? conversion.nodeNameOf(node.name) : null;
       },
+      names: [...subjects.keys(), ...members.map(({ name }) => name)],
       decisions,
     },
     { ...model.constraints, locations: model.constraints.locations.filter((each) => !isDrbdBan(each)) },
@@ -167,10 +172,10 @@ function withoutConstraints(
     maintenance: options.maintenanceMode,
     defaults: {
       ...DEFAULTS,
-      ...PACEMAKER_DEFAULTS,
+      ...RESOURCE_DEFAULTS,
       ...convertMeta(model.resourceDefaults ?? {}),
       ...convertWhen(conversion, 'rsc_defaults', model.conditionalDefaults),
-      operationTimeoutMs: generalTimeoutMs(model),
+      operationTimeoutMs: options.defaultOperationTimeoutMs,
       fencingGracePeriodMs,
       startFailureIsFatal: options.startFailureIsFatal,
       withoutQuorum: options.noQuorumPolicy,

@@ -9,7 +9,7 @@ import type {
   OrderedStage,
 } from '@nyx/config';
 import { PREFERENCE_SCORE } from '@nyx/config';
-import { nodeName, resourceId } from '@nyx/foundation';
+import { nearestWord, nodeName, resourceId } from '@nyx/foundation';
 import {
   type ClusterModel,
   type ColocationConstraint,
@@ -30,10 +30,12 @@ export interface ConstraintConversion {
   /** True if one of the two resources contains the other. */
   readonly isWithin: (one: string, other: string) => boolean;
   readonly nodeNameOf: (name: string) => string | null;
+  /** The names of the imported resources and nodes in the CIB. */
+  readonly names: readonly string[];
   readonly decisions: Decisions;
 }
 
-const GONE = changed('the constraint is omitted because it refers to a resource or node that was not imported');
+const NO_SUCH_ROLE = toDecide('the constraint is omitted because it applies to a role that the resource never has');
 const WITHIN = changed('the constraint is omitted because a group already colocates and orders its members');
 
 export function convertConstraints(
@@ -46,6 +48,13 @@ export function convertConstraints(
     ...orders.flatMap((each) => convertOrder(conversion, each)),
   ];
   return withoutRepetition(conversion, converted);
+}
+
+function omit(conversion: ConstraintConversion, id: string, missing: string): readonly [] {
+  const nearest = nearestWord(missing, conversion.names);
+  const guess = nearest === null ? '' : ` (did you mean ${nearest}?)`;
+  const reason = `the constraint is omitted because ${missing} does not exist or was not imported${guess}`;
+  return decide(conversion, id, toDecide(reason));
 }
 
 function decide(conversion: ConstraintConversion, id: string, judgement: Judgement): readonly [] {
@@ -73,7 +82,7 @@ function convertLocation(
 ): readonly ConfiguredLocation[] {
   const { id, resource, discovery = 'always', rules } = constraint;
   const subject = conversion.subject(resource);
-  if (!subject) return decide(conversion, id, GONE);
+  if (!subject) return omit(conversion, id, resource);
   const located = (
     role: ConstraintRole | undefined,
     nodes: ConfiguredLocation['nodes'],
@@ -81,19 +90,14 @@ function convertLocation(
     scoreAttribute: string | null = null,
   ): readonly ConfiguredLocation[] => {
     const limited = roleOf(role, subject.hasRoles);
-    if (limited === undefined)
-      return decide(
-        conversion,
-        id,
-        changed('the constraint is omitted because it applies to a role that the resource never has'),
-      );
+    if (limited === undefined) return decide(conversion, id, NO_SUCH_ROLE);
     const located = { kind: 'location', id, resource: resourceId(subject.name), role: limited, nodes } as const;
     return [{ ...located, score, scoreAttribute, discovery }];
   };
   if (!rules) {
     const node = conversion.nodeNameOf(constraint.node ?? '');
     return node === null
-      ? decide(conversion, id, GONE)
+      ? omit(conversion, id, constraint.node ?? '')
       : located(constraint.role, nodeName(node), constraint.score ?? 0);
   }
   return rules.flatMap((rule) => {
@@ -112,7 +116,7 @@ function convertLocation(
     if (named !== null) {
       const node = conversion.nodeNameOf(named);
       return node === null
-        ? decide(conversion, id, GONE)
+        ? omit(conversion, id, named)
         : located(rule.role ?? constraint.role, nodeName(node), score, rule.scoreAttribute);
     }
     if (condition === null)
@@ -160,18 +164,13 @@ function convertColocation(
 ): readonly ConfiguredColocation[] {
   const { id, score, nodeAttribute = '#uname', influence = null } = constraint;
   const [dependent, primary] = [conversion.subject(constraint.dependent), conversion.subject(constraint.primary)];
-  if (!dependent || !primary) return decide(conversion, id, GONE);
+  if (!dependent || !primary) return omit(conversion, id, dependent ? constraint.primary : constraint.dependent);
   if (score === 0)
     return decide(conversion, id, changed('the colocation is omitted because a score of 0 has no effect'));
   if (conversion.isWithin(dependent.name, primary.name)) return decide(conversion, id, WITHIN);
   const dependentRole = boundRole(constraint.dependentRole, dependent.hasRoles);
   const primaryRole = boundRole(constraint.primaryRole, primary.hasRoles);
-  if (dependentRole === undefined || primaryRole === undefined)
-    return decide(
-      conversion,
-      id,
-      changed('the constraint is omitted because it applies to a role that the resource never has'),
-    );
+  if (dependentRole === undefined || primaryRole === undefined) return decide(conversion, id, NO_SUCH_ROLE);
   return [
     {
       kind: 'colocation',
@@ -202,7 +201,8 @@ function convertOrder(
     });
     return steps.length === 0 ? [] : [{ ...stage, steps }];
   });
-  if (stages.length < 2) return decide(conversion, id, GONE);
+  const missing = chain.flatMap(({ steps }) => steps).find(({ resource }) => !conversion.subject(resource));
+  if (stages.length < 2) return missing ? omit(conversion, id, missing.resource) : decide(conversion, id, NO_SUCH_ROLE);
   const isNested = stages.some((stage, index) =>
     (stages[index - 1]?.steps ?? []).some((earlier) =>
       stage.steps.some((later) => conversion.isWithin(earlier.resource, later.resource)),

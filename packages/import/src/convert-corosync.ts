@@ -6,7 +6,7 @@
 import type { ClusterConfiguration } from '@nyx/config';
 import { WATCHDOG_DEVICE, WATCHDOG_TIMEOUT_MS } from '@nyx/config';
 import { formatDuration } from '@nyx/foundation';
-import type { ClusterModel, XmlElement } from '@nyx/scheduler';
+import { type Cib, type ClusterModel, parseIntervalMs, readFlag } from '@nyx/scheduler';
 import { convertTransport } from './convert-transport.ts';
 import { type CorosyncConf, type CorosyncNode, valueAt } from './corosync-conf.ts';
 import { blocking, changed, type Decisions, type Judgement } from './findings.ts';
@@ -15,9 +15,9 @@ export interface CorosyncConversion {
   /** The parsed corosync.conf. Empty if the file was not supplied. */
   readonly corosync: CorosyncConf;
   readonly members: ClusterModel['nodes'];
-  readonly options: ClusterModel['options'];
+  readonly options: Cib['options'];
+  readonly writtenOptions: Cib['writtenOptions'];
   /** The `<configuration>` element. */
-  readonly written: XmlElement | undefined;
   /** Whether Nyx starts while Corosync and Pacemaker still run. */
   readonly beside: boolean;
   readonly decisions: Decisions;
@@ -149,33 +149,26 @@ function convertQuorum({ corosync, members, options, decisions }: CorosyncConver
 
 const WATCHDOG_TIMEOUT_OPTIONS = ['stonith-watchdog-timeout', 'fencing-watchdog-timeout'];
 
-/**
- * True if the CIB sets a nonzero watchdog fencing timeout. This reads the XML because the scheduler model drops a
- * negative value, which also enables watchdog fencing, with the timeout taken from sbd.
- */
-const setsWatchdogTimeout = ({ name, attributes, children }: XmlElement): boolean =>
-  name === 'nvpair'
-    ? WATCHDOG_TIMEOUT_OPTIONS.includes(attributes.name ?? '') && /[1-9]/.test(attributes.value ?? '')
-    : children.some(setsWatchdogTimeout);
-
 /** Configures Nyx to feed the watchdog that sbd or Corosync fed before. */
 function convertWatchdog(
   conversion: CorosyncConversion,
   { values: { suspicionTimeoutMs = 0, consensusTimeoutMs = 0 } }: MembershipSettings['timing'],
 ): MembershipSettings['watchdog'] {
-  const { corosync, options, written, decisions } = conversion;
-  const selfFencing = options.fencingEnabled && written !== undefined && setsWatchdogTimeout(written);
+  const { corosync, options, writtenOptions, decisions } = conversion;
+  // A negative value also enables watchdog fencing, with the timeout taken from sbd.
+  const timeout = writtenOptions['fencing-watchdog-timeout'] ?? '';
+  const selfFencing = options.fencingEnabled && /[1-9]/.test(timeout);
   const device = valueAt(corosync, 'resources.watchdog_device') ?? 'off';
   const sources = [
     ...(selfFencing ? WATCHDOG_TIMEOUT_OPTIONS.map((name) => `option ${name}`) : []),
-    ...(options.haveWatchdog ? ['option have-watchdog'] : []),
+    ...(readFlag(writtenOptions['have-watchdog']) ? ['option have-watchdog'] : []),
     ...(device === 'off' ? [] : ['corosync resources.watchdog_device']),
   ];
   if (sources.length === 0) return null;
   // By convention, Pacemaker's `stonith-watchdog-timeout` is twice the timeout of the watchdog device.
   const neededMs = Math.max(
     WATCHDOG_TIMEOUT_MS,
-    Math.min(WATCHDOG_MAX_MS, options.watchdogTimeoutMs / 2),
+    Math.min(WATCHDOG_MAX_MS, (parseIntervalMs(timeout) ?? 0) / 2),
     WATCHDOG_PER_RECOVERY * (suspicionTimeoutMs + consensusTimeoutMs),
   );
   const timeoutMs = Math.ceil(neededMs / 1000) * 1000;

@@ -11,6 +11,7 @@ import {
   type LocationConstraint,
   type PrimitiveModel,
   parseIntervalMs,
+  primitivesIn,
   type ResourceModel,
 } from '@nyx/scheduler';
 import type { ResourceConversion } from './convert-resources.ts';
@@ -30,16 +31,8 @@ const TIMEOUT_MAX_MS = 3_600_000;
 const HOST_ARGUMENTS: readonly string[] = ['plug', 'port', 'nodename', 'key', 'uuid', 'none'];
 
 /** Returns the fence devices in a resource. Older configurations often put them in a clone or a group. */
-export function fenceDevicesIn(resource: ResourceModel): readonly PrimitiveModel[] {
-  switch (resource.kind) {
-    case 'primitive':
-      return resource.agent.class === 'stonith' ? [resource] : [];
-    case 'group':
-      return resource.members.flatMap(fenceDevicesIn);
-    case 'clone':
-      return fenceDevicesIn(resource.child);
-  }
-}
+const fenceDevicesIn = (resource: ResourceModel): readonly PrimitiveModel[] =>
+  primitivesIn(resource).filter(({ agent }) => agent.class === 'stonith');
 
 /** Removes the fence devices from the resources, and any group or clone that becomes empty. */
 export const withoutFenceDevices = (resources: readonly ResourceModel[]): readonly ResourceModel[] =>
@@ -56,7 +49,7 @@ export const withoutFenceDevices = (resources: readonly ResourceModel[]): readon
 export function convertFencing(conversion: FencingConversion): ClusterConfiguration['fencing'] {
   const { model, decisions, nameOf } = conversion;
   const originals = model.resources.flatMap(fenceDevicesIn);
-  const levels = (model.fencingLevels ?? []).map((level) => ({ ...level, devices: level.devices.map(nameOf) }));
+  const levels = model.fencingLevels.map((level) => ({ ...level, devices: level.devices.map(nameOf) }));
   if (!model.options.fencingEnabled) {
     for (const { id } of originals) decisions.set(id, changed('fencing is disabled, so the fence device is left out'));
     return { enabled: false, devices: [] };
@@ -168,13 +161,14 @@ function convertDevice(conversion: FencingConversion, device: PrimitiveModel): F
   const { model } = conversion;
   const { id, agent, parameters, otherMeta } = device;
   const unfence = /\bunfencing\b/.test(otherMeta?.provides ?? '') || needsUnfencing(agent.type);
-  const staysOff = [model.options.fencingAction, parameters.pcmk_reboot_action, parameters.action].includes('off');
+  const { 'fencing-action': action, 'fencing-timeout': timeout = '' } = model.writtenOptions;
+  const staysOff = action === 'poweroff' || [action, parameters.pcmk_reboot_action, parameters.action].includes('off');
   const timeoutsMs = [parameters.pcmk_off_timeout, parameters.pcmk_reboot_timeout].flatMap(
     (text) => parseIntervalMs(text ?? '') || [],
   );
   const timeoutMs = Math.max(
     1000,
-    ...(timeoutsMs.length > 0 ? timeoutsMs : [FENCE_TIMEOUT_MS, model.options.fencingTimeoutMs]),
+    ...(timeoutsMs.length > 0 ? timeoutsMs : [FENCE_TIMEOUT_MS, parseIntervalMs(timeout) ?? 0]),
   );
   const converted: FenceDevice = {
     id: conversion.nameOf(id),
@@ -235,7 +229,7 @@ function targetsOf(conversion: FencingConversion, device: PrimitiveModel, conver
   }
   const machines = new Set(candidates.map(({ name }) => plugsOf(converted, nodeNameOf(name)).join()));
   if (machines.size > 1 || candidates.length === 1) return candidates;
-  const levels = (model.fencingLevels ?? []).filter(({ devices }) => devices.includes(device.id));
+  const levels = model.fencingLevels.filter(({ devices }) => devices.includes(device.id));
   const hints = [
     nodesNamed(conversion, [...machines]),
     levels.flatMap((level) => nodesOfLevel(level, members)),

@@ -1,7 +1,7 @@
 /** Converts the operations of a Pacemaker resource, with the defaults that apply to them. No timeout becomes shorter. */
 import type { MonitorSettings, OperationOptions, OperationSettings, ResourceOperations } from '@nyx/config';
 import { hasSecret } from '@nyx/foundation';
-import { type ClusterModel, defaultOnFail, type OperationModel, type PrimitiveModel } from '@nyx/scheduler';
+import type { ClusterModel, OperationModel, PrimitiveModel } from '@nyx/scheduler';
 import { blocking, changed, type Decisions } from './findings.ts';
 
 interface Conversion {
@@ -24,28 +24,31 @@ const OTHER_ROLE =
 const ONE_INTERVAL =
   'the monitor is omitted because Pacemaker does not run monitors that share an interval. Use different intervals to enable them';
 
-/** The timeout of an operation for which the CIB has no more specific one. */
-export const generalTimeoutMs = ({ operationDefaults, options }: ClusterModel): number =>
-  operationDefaults?.timeoutMs || options.defaultOperationTimeoutMs;
-
 export function convertOperations(
   conversion: Conversion,
   primitive: PrimitiveModel,
   clone: Instances | null,
 ): ResourceOperations {
   const { decisions, model } = conversion;
-  const { operations } = primitive;
+  const { operations, disabledOperations: disabled = [] } = primitive;
   const single = (name: string, responses?: readonly string[]) => convertSingle(conversion, primitive, name, responses);
   const hasRoles = clone?.isPromotable === true;
   const none: OperationSettings = { timeoutMs: null, onFail: null };
   const monitors: MonitorSettings[] = [];
+  for (const { id = '', intervalMs } of disabled)
+    decisions.set(
+      id,
+      changed(`the operation is disabled, so it is left out${intervalMs === 0 ? ', except for a longer timeout' : ''}`),
+    );
   for (const operation of operations) {
     const role = monitorRole(operation, hasRoles);
     const omission = omissionOf(operation) ?? (role === null && operation.intervalMs > 0 ? OTHER_ROLE : null);
     if (omission !== null) decisions.set(operation.id ?? '', changed(omission));
-    if (operation.name !== 'monitor' || operation.intervalMs === 0 || operation.enabled === false || !role) continue;
+    if (operation.name !== 'monitor' || operation.intervalMs === 0 || !role) continue;
     const intervalMs = bounded(operation.intervalMs, TIMEOUT_MIN_MS);
-    const alike = operations.filter((each) => each.name === 'monitor' && each.intervalMs === operation.intervalMs);
+    const alike = [...operations, ...disabled].filter(
+      (each) => each.name === 'monitor' && each.intervalMs === operation.intervalMs,
+    );
     if (alike.length > 1) {
       decisions.set(operation.id ?? '', changed(ONE_INTERVAL));
       continue;
@@ -55,7 +58,7 @@ export function convertOperations(
       intervalMs,
       role,
       checkLevel: Number.isNaN(level) ? 0 : bounded(level, 0, 1000),
-      ...settingsOf(conversion, primitive, operation),
+      ...settingsOf(decisions, operation),
     });
   }
   return {
@@ -66,24 +69,19 @@ export function convertOperations(
     notify: clone ? single('notify', []) : none,
     migrateTo: single('migrate_to', []),
     migrateFrom: single('migrate_from', []),
-    probeTimeoutMs: probeTimeoutOf(operations, monitors, generalTimeoutMs(model)),
+    probeTimeoutMs: probeTimeoutOf(
+      [...operations, ...disabled.filter(({ intervalMs }) => intervalMs === 0)],
+      monitors,
+      model.options.defaultOperationTimeoutMs,
+    ),
     monitors,
   };
 }
 
-function settingsOf(
-  { decisions, model }: Conversion,
-  { agent }: PrimitiveModel,
-  operation: OperationModel,
-): OperationSettings {
+function settingsOf(decisions: Decisions, operation: OperationModel): OperationSettings {
   if ((operation.timeoutMs ?? 0) > DAY)
     decisions.set(operation.id ?? '', blocking('Nyx does not support a timeout of more than one day'));
-  const onFail = operation.onFail ?? defaultOnFail(model, agent, operation.name, operation.intervalMs) ?? null;
-  return {
-    timeoutMs: timeoutOf(operation),
-    onFail,
-    ...optionsOf(decisions, operation),
-  };
+  return { timeoutMs: timeoutOf(operation), onFail: operation.onFail ?? null, ...optionsOf(decisions, operation) };
 }
 
 /** `responses` are the values of `on-fail` that Nyx has for the operation, if it does not have all. */
@@ -94,17 +92,17 @@ function convertSingle(
   responses?: readonly string[],
 ): OperationSettings {
   const { decisions, model } = conversion;
-  const { operations } = primitive;
-  const found = operations.find((each) => each.name === name && each.intervalMs === 0 && each.enabled !== false);
-  const startDelayMs = model.operationDefaults?.startDelayMs ?? 0;
-  const operation = { id: 'op_defaults', ...(found ?? { name, intervalMs: 0, startDelayMs }) };
+  const { operations, disabledOperations = [] } = primitive;
+  const found = operations.find((each) => each.name === name && each.intervalMs === 0);
+  const operation = { id: 'op_defaults', name, intervalMs: 0, ...found };
   // Pacemaker 2.1 also uses the timeout of a disabled operation.
-  const longer = operations.find(
-    (each) => each.name === name && each.intervalMs === 0 && (each.timeoutMs ?? 0) > generalTimeoutMs(model),
+  const longer = disabledOperations.find(
+    (each) =>
+      each.name === name && each.intervalMs === 0 && (each.timeoutMs ?? 0) > model.options.defaultOperationTimeoutMs,
   );
   const settings = {
-    ...settingsOf(conversion, primitive, operation),
-    ...(!found && longer && { timeoutMs: timeoutOf(longer) }),
+    ...settingsOf(decisions, operation),
+    ...(!found?.id && longer && { timeoutMs: timeoutOf(longer) }),
   };
   if (settings.onFail === null || (responses?.includes(settings.onFail) ?? true)) return settings;
   // Pacemaker does not fence after a failed stop with these values.
@@ -114,7 +112,7 @@ function convertSingle(
       operation.id,
       changed(`Nyx has no on-fail=${settings.onFail} for a stop, and uses ${onFail ?? 'the default'} instead`),
     );
-  if (name.startsWith('migrate') && found && settings.onFail !== 'restart')
+  if (name.startsWith('migrate') && found?.id && settings.onFail !== 'restart')
     decisions.set(operation.id, AFTER_FAILED_MIGRATION);
   return { ...settings, onFail };
 }
@@ -130,17 +128,13 @@ function probeTimeoutOf(
 ): number | null {
   const longest = (timeouts: readonly (number | null)[]): number =>
     Math.max(0, ...timeouts.map((each) => each ?? generalMs)) || generalMs;
-  const monitors = operations.filter(
-    ({ name, intervalMs, enabled }) => name === 'monitor' && (intervalMs === 0 || enabled !== false),
-  );
+  const monitors = operations.filter(({ name }) => name === 'monitor');
   const shortestMs = Math.min(...monitors.map(({ intervalMs }) => intervalMs || Number.POSITIVE_INFINITY));
   const neededMs = longest(monitors.filter(({ intervalMs }) => intervalMs <= shortestMs).map(timeoutOf));
   return neededMs > longest(imported.map(({ timeoutMs }) => timeoutMs)) ? neededMs : null;
 }
 
-function omissionOf({ name, intervalMs, enabled, parameters, startDelayMs }: OperationModel): string | null {
-  if (enabled === false)
-    return `the operation is disabled, so it is left out${intervalMs === 0 ? ', except for a longer timeout' : ''}`;
+function omissionOf({ name, intervalMs, parameters, startDelayMs }: OperationModel): string | null {
   if (name !== 'monitor')
     return intervalMs > 0 ? 'the operation is left out, because only monitors recur in Nyx' : null;
   return intervalMs === 0 && (parameters || startDelayMs)

@@ -7,18 +7,20 @@ import {
   PACEMAKER_DRBD_HANDLERS,
   type PrimitiveConfiguration,
   type ResourceConfiguration,
-  type ResourceMeta,
   type WrittenMeta,
   withoutNumber,
 } from '@nyx/config';
 import { marked, resourceId } from '@nyx/foundation';
 import {
+  type Cib,
   type CloneModel,
   type ClusterModel,
   type ConditionalSettings,
   conditionText,
+  inherit,
   type PrimitiveModel,
   primitivesIn,
+  RESOURCE_DEFAULTS,
   type ResourceAgent,
   type ResourceModel,
   readFlag,
@@ -32,7 +34,7 @@ import { blocking, changed, type Decisions, type Judgement, toDecide } from './f
 import { unsupportedCallOf } from './unsupported-agents.ts';
 
 export interface ResourceConversion {
-  readonly model: ClusterModel;
+  readonly model: Cib;
   readonly nameOf: (id: string) => string;
   readonly nodeNameOf: (name: string) => string;
   readonly decisions: Decisions;
@@ -54,7 +56,7 @@ export function convertResource(conversion: ResourceConversion, model: ResourceM
     case 'primitive':
       return convertPrimitive(conversion, model, null);
     case 'group':
-      return convertGroup(conversion, model, null);
+      return convertGroup(conversion, model, null, conversion.model.resourceDefaults ?? {});
     case 'clone':
       return convertClone(conversion, model);
   }
@@ -62,11 +64,11 @@ export function convertResource(conversion: ResourceConversion, model: ResourceM
 
 function convertClone(conversion: ResourceConversion, model: CloneModel): CloneConfiguration | null {
   const { child } = model;
-  const options = { ...conversion.model.resourceDefaults, ...model.settings };
+  const options = inherit(conversion.model.resourceDefaults ?? {}, [model.settings]);
   const { promotable: isPromotable = false, interleave = false, ordered = false, notify = false } = options;
   const copied =
     child.kind === 'group'
-      ? convertGroup(conversion, child, { isPromotable })
+      ? convertGroup(conversion, child, { isPromotable }, options)
       : convertPrimitive(conversion, child, { isPromotable });
   if (!copied) return null;
   const count = (name: string, value = 1): number => {
@@ -136,17 +138,12 @@ function convertGroup(
   conversion: ResourceConversion,
   model: Extract<ResourceModel, { kind: 'group' }>,
   clone: Instances | null,
+  inherited: Settings,
 ) {
   const members = model.members.flatMap((member) => convertPrimitive(conversion, member, clone) ?? []);
   if (members.length === 0) return null;
-  const flags = { ordered: model.settings.ordered, collocated: readFlag(model.otherMeta?.collocated) };
-  for (const [name, value] of Object.entries(flags)) {
-    if (value !== false) continue;
-    conversion.decisions.set(
-      model.id,
-      toDecide(`Nyx always colocates and orders group members, so "${name}=false" is ignored`),
-    );
-  }
+  if (inherit(inherited, [model.settings]).ordered === false)
+    conversion.decisions.set(model.id, toDecide('Nyx always orders group members, so "ordered=false" is ignored'));
   return {
     kind: 'group' as const,
     id: resourceId(conversion.nameOf(model.id)),
@@ -250,42 +247,13 @@ export function convertWhen(
   return when.length === 0 ? {} : { when };
 }
 
-/** The attributes that the import converts for every kind of resource. */
-export const CONVERTED_META = [
-  'priority',
-  'resource-stickiness',
-  'migration-threshold',
-  'failure-timeout',
-  'target-role',
-  'is-managed',
-  'maintenance',
-  'critical',
-  'requires',
-  'multiple-active',
-  'allow-migrate',
-  'built-in',
-];
-
-const UNCHANGED = [
-  'priority',
-  'targetRole',
-  'isManaged',
-  'maintenance',
-  'critical',
-  'multipleActive',
-  'liveMigration',
-  'builtIn',
-] as const satisfies readonly (keyof Settings & keyof ResourceMeta)[];
-
 /** Converts the common settings, within the limits of a configuration. The options of a clone are handled elsewhere. */
 export function convertMeta(settings: Settings): WrittenMeta {
-  const { stickiness, migrationThreshold, failureTimeoutMs: timeoutMs, requires } = settings;
+  const { stickiness, failureTimeoutMs: timeoutMs } = settings;
   return {
-    ...Object.fromEntries(UNCHANGED.flatMap((name) => (name in settings ? [[name, settings[name]]] : []))),
+    ...Object.fromEntries(Object.entries(settings).filter(([name]) => name in RESOURCE_DEFAULTS)),
     ...(stickiness !== undefined && { stickiness: Math.max(0, stickiness) }),
-    ...(migrationThreshold !== undefined && { migrationThreshold: migrationThreshold || null }),
-    ...(timeoutMs !== undefined && { failureTimeoutMs: timeoutMs && bounded(timeoutMs, SECOND, 49 * DAY) }),
-    ...(requires && { requires }),
+    ...(timeoutMs && { failureTimeoutMs: bounded(timeoutMs, SECOND, 49 * DAY) }),
   };
 }
 

@@ -5,12 +5,22 @@
 
 import { managesSomething, readConfiguration } from '@nyx/config';
 import type { StatusView } from '@nyx/contract';
-import { assumedModel } from '@nyx/crm/planning';
 import { marked } from '@nyx/foundation';
-import { type ClusterModel, readCib, type SummaryEntry, schedule, stopsAllResources } from '@nyx/scheduler';
+import {
+  type Cib,
+  type ClusterModel,
+  readCib,
+  readFlag,
+  reasonWords,
+  resourceActivity,
+  type SummaryEntry,
+  schedule,
+} from '@nyx/scheduler';
 import { convertCluster } from './convert-cluster.ts';
+import { withoutFenceDevices } from './convert-fencing.ts';
 import { readCorosyncConf } from './corosync-conf.ts';
-import { bothModels, type ImportedCluster } from './import-cluster.ts';
+import type { ImportedCluster } from './import-cluster.ts';
+import { importedModel } from './imported-model.ts';
 
 export interface HandOverInput {
   /** The cluster manager that takes over. */
@@ -28,17 +38,15 @@ export interface HandOverInput {
 export function handOverObstacles({ to, cib, document, status, nowMs }: HandOverInput): readonly string[] {
   const read = readConfiguration(document, 'the current configuration');
   if (!read.ok) return read.errors.map(({ message }) => message);
-  const reading = { nowMs, timeZone: read.configuration.timeZone, approximatesSettings: true };
-  const written = readCib(cib, reading);
+  const written = readCib(cib, { nowMs, timeZone: read.configuration.timeZone });
   if (!managesSomething(read.configuration)) return ['The Nyx configuration leaves all resources unmanaged'];
   const converted = convertCluster(written, readCorosyncConf(''));
-  const [before, after] = bothModels(written, converted, assumedModel(read.configuration, nowMs));
   const differences = [
     ...nodeDifferences(written, converted.nodeNameOf, status),
-    ...placeDifferences(before, converted.nameOf, status),
+    ...placeDifferences(written, converted.nameOf, status),
   ];
   if (differences.length > 0) return differences;
-  const model = to === 'Nyx' ? asFound(after) : asResumed(written, stopsAllResources(cib, reading));
+  const model = to === 'Nyx' ? asFound(importedModel(written, converted, read.configuration)) : asResumed(written);
   // A start or a promotion interrupts no service. Both are due if a host has rebooted during an interrupted handover.
   return schedule(model).summary.flatMap((entry) =>
     entry.verb === 'Start' || entry.verb === 'Promote' ? [] : [`${to} would ${describeAction(entry)}`],
@@ -96,9 +104,11 @@ function placeDifferences(
   nameOf: (id: string) => string,
   { resources }: HandOverInput['status'],
 ): readonly string[] {
-  const instances = Map.groupBy(schedule(model).assignment.resources, ({ resource }) => withoutInstance(resource));
+  const history = model.history.filter(({ agent }) => agent?.class !== 'stonith');
+  const activity = resourceActivity({ ...model, resources: withoutFenceDevices(model.resources), history });
+  const instances = Map.groupBy(activity, ({ resource }) => withoutInstance(resource));
   return [...instances].flatMap(([id, all]) => {
-    const running = listed(all.flatMap(({ currentNodes }) => currentNodes).sort());
+    const running = listed(all.flatMap(({ activeOn }) => activeOn).sort());
     const seen = resources.filter((resource) => withoutInstance(resource.id) === nameOf(id));
     if (seen.length === 0) {
       return running === 'nowhere' ? [] : [`Pacemaker runs ${id} on ${running}, but Nyx has no such resource`];
@@ -136,15 +146,17 @@ function asFound(model: ClusterModel): ClusterModel {
 }
 
 /** Returns Pacemaker's cluster after its maintenance mode. `stop-all-resources` acts like a standby of every node. */
-const asResumed = (model: ClusterModel, stopsAll: boolean): ClusterModel => ({
+const asResumed = (model: Cib): ClusterModel => ({
   ...model,
   options: { ...model.options, maintenanceMode: false },
-  nodes: stopsAll ? model.nodes.map((node) => ({ ...node, standby: true })) : model.nodes,
+  nodes: readFlag(model.writtenOptions['stop-all-resources'])
+    ? model.nodes.map((node) => ({ ...node, standby: true }))
+    : model.nodes,
 });
 
 function describeAction({ verb, resource, node, fromNode, toNode, reason }: SummaryEntry): string {
   const from = fromNode ?? node;
   const where =
     from === null ? '' : verb === 'Move' || verb === 'Migrate' ? ` from ${from} to ${toNode}` : ` on ${from}`;
-  return `${verb.toLowerCase()} ${resource ?? ''}${where}${reason === null ? '' : ` (${reason})`}`;
+  return `${verb.toLowerCase()} ${resource ?? ''}${where}${reason === null ? '' : ` (${reasonWords(reason)})`}`;
 }

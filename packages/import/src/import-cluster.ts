@@ -16,16 +16,14 @@ import {
   unprobedServices,
   writeDocument,
 } from '@nyx/config';
-import { assumedModel, MONITOR_TIMING_PARAMETER } from '@nyx/crm/planning';
-import { type ClusterModel, isLeftByMove, parseXml, readCib, withSharedNames } from '@nyx/scheduler';
+import { isLeftByMove, parseXml, readCib } from '@nyx/scheduler';
 import { type Account, accountFor } from './account.ts';
 import { asManaging, besidePacemaker } from './beside.ts';
 import type { ComparedClusters } from './compare-failures.ts';
 import { type ConversionOptions, type ConvertedCluster, convertCluster } from './convert-cluster.ts';
 import { listedNode } from './convert-corosync.ts';
-import { fenceDevicesIn, withoutFenceDevices } from './convert-fencing.ts';
-import { withoutAgentPath } from './convert-resources.ts';
 import { readCorosyncConf } from './corosync-conf.ts';
+import { importedModel } from './imported-model.ts';
 import { resourceRisks } from './resource-risks.ts';
 import { type HostFindings, type Risk, risksOf } from './risks.ts';
 import { convertTimeZone, type PacemakerTimeZone } from './time-rules.ts';
@@ -105,7 +103,7 @@ export function importCluster(input: ImportInput): ImportedCluster {
   const read = readNewConfiguration(document, 'nyx.yaml');
   const managing = beside ? readConfiguration(asManaging(document), 'nyx.yaml') : read;
   const { nameOf, nodeNameOf } = converted;
-  const imported = managing.ok && bothModels(model, converted, assumedModel(managing.configuration, nowMs))[1];
+  const imported = managing.ok && importedModel(model, converted, managing.configuration);
   return {
     isComplete: read.ok && account.counts.blocking === 0 && !lacksCorosync,
     document,
@@ -155,52 +153,6 @@ const BESIDE_COMMENTS: readonly DocumentComment[] = [
     text: 'Pacemaker manages the resources, and Nyx only observes them, until you run: nyxctl adopt',
   },
 ];
-
-/** Returns scheduler models of the original and the imported cluster, with the same node states and history. */
-export function bothModels(
-  written: ClusterModel,
-  { secrets, nameOf, nodeNameOf }: Pick<ConvertedCluster, 'secrets' | 'nameOf' | 'nodeNameOf'>,
-  imported: ClusterModel,
-): readonly [before: ClusterModel, after: ClusterModel] {
-  const devices = new Set(written.resources.flatMap(fenceDevicesIn).map(({ id }) => id));
-  const { nowMs, quorate, failCounts, dc } = written;
-  const history = written.history.filter(({ resource }) => !devices.has(resource.replace(/:\d+$/, '')));
-  const past = { nowMs, quorate, history, failCounts, ...(dc === undefined ? {} : { dc }) };
-  const shared = withSharedNames(written);
-  const before: ClusterModel = {
-    ...shared,
-    ...past,
-    resources: withoutFenceDevices(shared.resources),
-    fenceDevices: imported.fenceDevices,
-    fencingLevels: [],
-  };
-  const revealed = JSON.parse(
-    JSON.stringify(imported, (key, value: unknown) => {
-      // The digests in Pacemaker's history do not cover a monitor's timing.
-      if (key === MONITOR_TIMING_PARAMETER) return undefined;
-      return typeof value === 'string' && value.startsWith('secret:') ? (secrets.get(value.slice(7)) ?? value) : value;
-    }),
-  ) as ClusterModel;
-  const nodes = written.nodes.map((node) => {
-    const name = nodeNameOf(node.name);
-    const { attributes, utilization, maintenance } = revealed.nodes.find((each) => each.name === name) ?? node;
-    return { ...node, name, attributes, ...(utilization ? { utilization } : {}), maintenance: maintenance ?? false };
-  });
-  const renamed = <Entry extends { readonly node: string; readonly resource: string }>(entry: Entry): Entry => ({
-    ...entry,
-    node: nodeNameOf(entry.node),
-    resource: entry.resource.replace(/^.*?(?=(:\d+)?$)/, (id) => nameOf(id)),
-  });
-  const after: ClusterModel = {
-    ...revealed,
-    ...past,
-    ...(dc === undefined ? {} : { dc: nodeNameOf(dc) }),
-    nodes,
-    history: history.map((entry) => renamed(entry.agent ? { ...entry, agent: withoutAgentPath(entry.agent) } : entry)),
-    failCounts: failCounts.map(renamed),
-  };
-  return [before, after];
-}
 
 const UNWATCHED = "Not monitored, as in Pacemaker. Remove `monitor: []` to use the agent's recommended monitors.";
 

@@ -13,6 +13,7 @@ export {
   missingPacemakerNodes,
 } from './hand-over.ts';
 export { hostNamesToImport, type ImportedCluster, type ImportInput, importCluster } from './import-cluster.ts';
+export { importForSimulation } from './imported-model.ts';
 export { banFor, partedVolumes, soleHolders } from './replica-handover.ts';
 export type { HostFindings, Risk } from './risks.ts';
 export type { PacemakerTimeZone } from './time-rules.ts';

@@ -4,8 +4,8 @@
  */
 
 import { marked } from '@nyx/foundation';
+import { metaAttributes, RESOURCE_DEFAULTS, readFlag } from '@nyx/scheduler';
 import { NO_ATTRIBUTES } from './convert-alerts.ts';
-import { CONVERTED_META } from './convert-resources.ts';
 import { blocking, changed, type Judgement, TAKEN, toDecide } from './findings.ts';
 
 type Judge = Judgement | ((value: string) => Judgement);
@@ -49,7 +49,6 @@ const startsWithoutFencing = (value: string): Judgement =>
     `a resource with requires=${value} starts before a lost node is fenced, so it can run twice. In a cluster that fences, Nyx refuses this value on a writable local Filesystem or a promotable resource, and with two-node, requires=quorum still waits for fencing`,
   );
 
-const isTrue = (value: string): boolean => /^(true|yes|on|y|1)$/i.test(value.trim());
 /**
  * Returns a check for a boolean Pacemaker option that Nyx cannot configure. The option is imported if its value is
  * `expected`, which is how Nyx always behaves; otherwise it gets the verdict `other`.
@@ -57,7 +56,7 @@ const isTrue = (value: string): boolean => /^(true|yes|on|y|1)$/i.test(value.tri
 const only =
   (expected: boolean, other: Judgement): Judge =>
   (value) =>
-    isTrue(value) === expected ? TAKEN : other;
+    (readFlag(value) ?? false) === expected ? TAKEN : other;
 
 /** The verdicts for each element's attributes. `id` is allowed on every element. */
 const ELEMENTS: Readonly<Record<string, Table>> = {
@@ -269,13 +268,14 @@ const OPTIONS: Table = {
 const META: Table = {
   ...Object.fromEntries(
     [
-      ...CONVERTED_META,
+      ...Object.keys(metaAttributes(RESOURCE_DEFAULTS)),
       ...['resource_stickiness', 'target_role', 'is_managed'],
       ...['clone-max', 'clone-node-max', 'clone-min', 'promoted-max', 'master-max'],
       ...['promoted-node-max', 'master-node-max', 'promotable', 'globally-unique', 'interleave', 'notify'],
-      ...['timeout', 'interval', 'on-fail', 'role', 'enabled', 'ordered', 'collocated'],
+      ...['timeout', 'interval', 'on-fail', 'role', 'enabled', 'ordered'],
     ].map((name) => [name, TAKEN]),
   ),
+  collocated: only(true, toDecide('Nyx always colocates group members, so "collocated=false" is ignored')),
   'remote-node': blocking('Nyx does not support guest nodes yet'),
   container: blocking('Nyx does not support the `container` meta attribute yet'),
   'container-attribute-target': WITHOUT_GUEST,
@@ -283,6 +283,8 @@ const META: Table = {
   'interval-origin': ORIGIN,
   depth: NOT_A_CHECK_LEVEL,
   OCF_CHECK_LEVEL: NOT_A_CHECK_LEVEL,
+  'migration-threshold': (value) =>
+    value === '0' ? changed('the threshold becomes `never`, but a failed start still bans its node') : TAKEN,
   'remote-port': WITHOUT_GUEST,
   'remote-addr': WITHOUT_GUEST,
   'remote-connect-timeout': WITHOUT_GUEST,

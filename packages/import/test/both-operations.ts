@@ -1,13 +1,12 @@
 /** Compares the operations in Pacemaker's transition graphs with those that Nyx plans after an import. */
 import { readFileSync } from 'node:fs';
 import { type ClusterConfiguration, placedPrimitive, readConfiguration, toDocument, writeDocument } from '@nyx/config';
-import { assumedModel } from '@nyx/crm/planning';
 import { assert } from '@nyx/foundation';
 import { type GraphAction, parseXml, readCib, schedule } from '@nyx/scheduler';
 import { operationModels } from '../../crm/src/replicated/rules/operation-settings.ts';
 import { accountFor } from '../src/account.ts';
 import { convertCluster } from '../src/convert-cluster.ts';
-import { bothModels } from '../src/import-cluster.ts';
+import { importedModel } from '../src/imported-model.ts';
 import { corosyncOf } from './both-plans.ts';
 import { type PacemakerOperation, transitionsOf } from './pacemaker-operations.ts';
 
@@ -66,11 +65,7 @@ export function compareOperations(cib: string, nowMs: number): OperationComparis
   const compared: string[] = [];
   const differences: Difference[] = [];
   for (const { before, operations, isColdStart } of transitionsOf(cib, nowMs)) {
-    const [, imported] = bothModels(
-      readCib(before, { nowMs, omitsUnsupported: true }),
-      converted,
-      assumedModel(configuration, nowMs),
-    );
+    const imported = importedModel(readCib(before, { nowMs, omitsUnsupported: true }), converted, configuration);
     const ours = Map.groupBy(schedule(imported).graph.actions.filter(isOperation), placeOf);
     const theirs = Map.groupBy(
       operations,

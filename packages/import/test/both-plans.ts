@@ -1,11 +1,12 @@
 /** Runs the scheduler on a CIB and on its imported Nyx configuration, with the same nodes and history. */
 
 import { readConfiguration, toDocument, writeDocument } from '@nyx/config';
-import { assumedModel } from '@nyx/crm/planning';
 import { type ClusterModel, readCib, type Schedule, schedule } from '@nyx/scheduler';
+import { withSharedNames } from '../../scheduler/test/shared-names.ts';
 import { type ConvertedCluster, convertCluster } from '../src/convert-cluster.ts';
+import { withoutFenceDevices } from '../src/convert-fencing.ts';
 import type { CorosyncConf } from '../src/corosync-conf.ts';
-import { bothModels } from '../src/import-cluster.ts';
+import { importedModel } from '../src/imported-model.ts';
 
 export interface BothPlans {
   readonly converted: ConvertedCluster;
@@ -35,7 +36,14 @@ export function planBoth(cib: string, nowMs: number): BothPlans {
     const errors = read.errors.filter(({ severity }) => severity === 'error');
     return { converted, document, outcome: errors.map(({ message }) => message).join('; ') };
   }
-  const [before, after] = bothModels(written, converted, assumedModel(read.configuration, nowMs));
+  const after = importedModel(written, converted, read.configuration);
+  const shared = withSharedNames(written);
+  const before = {
+    ...shared,
+    resources: withoutFenceDevices(shared.resources),
+    fenceDevices: after.fenceDevices,
+    history: written.history.filter(({ agent }) => agent?.class !== 'stonith'),
+  };
   const outcome = { before: schedule(before), after: schedule(after) };
   return { converted, document, outcome };
 }

@@ -1,10 +1,9 @@
 /** The layout of a report's archive, a compressed tar file. `docs/guides/report.md` describes each file. */
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { marked, NyxError, printable, withoutCommandMarks } from '@nyx/foundation';
-import type { ClusterModel } from '@nyx/scheduler';
 import { packTar, unpackTar } from 'modern-tar';
 import { errorReason, type LogRecord, type NodePart } from './part.ts';
-import { parseSavedState, STATE_FILE } from './saved-state.ts';
+import { parseSavedState, type SavedState, STATE_FILE } from './saved-state.ts';
 import { type CollectedReport, mergedEvents, timelineText, utcTime } from './timeline.ts';
 
 type Files = NodePart['files'];
@@ -69,7 +68,7 @@ export async function packReport(report: CollectedReport, directory: string, scr
 }
 
 /** Returns the saved state in an archive or in an unpacked `state.json`. Rejects with `NYX_CLI_FILE_UNREADABLE`. */
-export async function savedModelIn(bytes: Buffer, origin: string): Promise<ClusterModel> {
+export async function savedStateIn(bytes: Buffer, origin: string): Promise<SavedState> {
   try {
     if (!bytes.subarray(0, GZIP_MAGIC.length).equals(GZIP_MAGIC)) return parseSavedState(bytes.toString('utf8'));
     const [entry] = await unpackTar(gunzipSync(bytes, { maxOutputLength: UNPACKED_BYTES_MAX }), {

@@ -189,7 +189,10 @@ class Collection {
     if (stored === null) return;
     // Without a ring, assume quorum: only the primary partition writes its state.
     await add(STATE_FILE, () =>
-      savedState(stored.model(clockMs, ring?.membership.quorum.quorate ?? true), this.#redactor),
+      savedState(
+        { model: stored.model(clockMs, ring?.membership.quorum.quorate ?? true), document: stored.document },
+        this.#redactor,
+      ),
     );
     this.#addJson(
       'configuration/history.json',

@@ -1,5 +1,5 @@
 /** The support bundle behind `nyxctl report`: collects a part from every node, and packs the parts into one archive. */
-export { packReport, savedModelIn } from './archive.ts';
+export { packReport, savedStateIn } from './archive.ts';
 export { collectPart } from './collect-part.ts';
 export { lowerPriority } from './collector.ts';
 export { COLLECTION_MS_MAX } from './contract.ts';

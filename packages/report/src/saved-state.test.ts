@@ -5,12 +5,13 @@ import { type ClusterModel, schedule } from '@nyx/scheduler';
 import { expect, test } from 'vitest';
 import { parseSavedState, savedState } from './saved-state.ts';
 
-function modelWith(password: string): ClusterModel {
-  const document = `cluster: test
+const documentWith = (password: string): string => `cluster: test
 nodes: { one: { id: 1, links: [10.0.0.1] } }
 fencing: unfenced
 resources: { postgres: { agent: "ocf:heartbeat:Dummy", parameters: { password: ${password} } } }`;
-  const reading = readConfiguration(document, 'test');
+
+function modelWith(password: string): ClusterModel {
+  const reading = readConfiguration(documentWith(password), 'test');
   if (!reading.ok) throw new Error(reading.errors[0]?.rendered);
   return assumedModel(reading.configuration, 0);
 }
@@ -33,12 +34,16 @@ test.each([
   const redactor = new Redactor();
   redactor.addSecret('postgres');
   const text = savedState(
-    { ...modelWith('postgres'), history: [{ node: 'one', resource: 'postgres', operations: [start] }] },
+    {
+      model: { ...modelWith('postgres'), history: [{ node: 'one', resource: 'postgres', operations: [start] }] },
+      document: documentWith('postgres'),
+    },
     redactor,
   );
   expect(text).toContain('"password":"REDACTED"');
+  expect(parseSavedState(text).document).toContain('password: REDACTED');
   expect(text).not.toContain(digests.all ?? '');
-  const { actions } = schedule(parseSavedState(text)).graph;
+  const { actions } = schedule(parseSavedState(text).model).graph;
   expect(actions.some(({ kind, resource }) => kind === 'stop' && resource === 'postgres')).toBe(restarts);
 });
 

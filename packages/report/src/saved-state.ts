@@ -1,4 +1,4 @@
-/** The saved state of a report: the scheduler's input without secrets. */
+/** The saved state of a report: the scheduler's input and the configuration, without secrets. */
 
 import { mapStrings, type Redactor } from '@nyx/config/redactor';
 import { type ClusterModel, withMaskedDigests } from '@nyx/scheduler';
@@ -12,19 +12,25 @@ const FORMAT = 'nyx-state 1';
  */
 const FREE_TEXT = /(parameters|attributes|reason|^text)$/i;
 
-export function savedState(model: ClusterModel, redactor: Redactor): string {
-  const redacted = mapStrings(withMaskedDigests(model), (text, path) =>
+export interface SavedState {
+  readonly model: ClusterModel;
+  readonly document: string;
+}
+
+export function savedState({ model, document }: SavedState, redactor: Redactor): string {
+  const redacted = mapStrings(model, (text, path) =>
     path.slice(-2).some((key) => FREE_TEXT.test(key)) ? redactor.field(text, path) : text,
   );
-  return `${JSON.stringify({ format: FORMAT, model: redacted })}\n`;
+  const state = { model: withMaskedDigests(model, redacted), document: redactor.configuration(document) };
+  return `${JSON.stringify({ format: FORMAT, ...state })}\n`;
 }
 
 /** Throws if the text is not a saved state. The scheduler checks the model's consistency. */
-export function parseSavedState(text: string): ClusterModel {
+export function parseSavedState(text: string): SavedState {
   if (!/^\{\s*"format"/.test(text)) throw new Error('the file is neither a report nor a saved state');
-  const { format, model } = JSON.parse(text);
+  const { format, model, document } = JSON.parse(text);
   if (format !== FORMAT) throw new Error(`this release does not support the format ${JSON.stringify(format)}`);
-  if (![model?.nodes, model?.resources, model?.history].every(Array.isArray))
+  if (typeof document !== 'string' || ![model?.nodes, model?.resources, model?.history].every(Array.isArray))
     throw new Error('the state is incomplete');
-  return model;
+  return { model, document };
 }

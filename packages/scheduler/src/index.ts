@@ -1,10 +1,16 @@
 /** The public API of the scheduler, a pure function that computes a plan and its explanations from a cluster model. */
 
 export { parseXml } from './cib/parse-xml.ts';
-export { type ReadCibOptions, readCib, stopsAllResources } from './cib/read-cib.ts';
+export { type Cib, type FencingLevel, readCib } from './cib/read-cib.ts';
 export { readDate } from './cib/read-rules.ts';
 export type { XmlElement } from './cib/xml-tree.ts';
-export { type AssumedEdit, type AssumedEvent, type Assumptions, readAssumptions } from './explain/assumption.ts';
+export {
+  type AssumedEdit,
+  type AssumedEvent,
+  type Assumptions,
+  isReplacedBy,
+  readAssumptions,
+} from './explain/assumption.ts';
 export { type Consequences, consequences, type Planned } from './explain/consequences.ts';
 export { attributesSet } from './explain/diagnosis/attribute-sources.ts';
 export { isLeftByMove } from './explain/diagnosis/locations.ts';
@@ -17,7 +23,7 @@ export { why, whyNot } from './explain/why.ts';
 export { configuredIntervalMs, operationWords, reasonWords } from './explain/words.ts';
 export type { EndedOperation, FailureSelection, OperationHistory, RecordingRules } from './history/record-result.ts';
 export type { ResultMeaning } from './history/result-meaning.ts';
-export type { ClusterModel, FenceDeviceModel, FencingLevel, OverrideModel } from './model/cluster-model.ts';
+export type { ClusterModel, FenceDeviceModel, OverrideModel } from './model/cluster-model.ts';
 export type * from './model/constraint.ts';
 export type * from './model/history.ts';
 export type { NodeModel, NodePresence } from './model/node.ts';
@@ -28,8 +34,7 @@ export { primitivesIn } from './model/resource-tree.ts';
 export type { Condition } from './model/rule.ts';
 export { addScores, formatScore, parseScore } from './model/score.ts';
 export { setsPromotionScores } from './model/scoring-agents.ts';
-export type { Settings } from './model/settings.ts';
-export { withSharedNames } from './model/shared-names.ts';
+export { inherit, RESOURCE_DEFAULTS, type ResourceSettings, type Settings } from './model/settings.ts';
 export { uncleanNodes } from './observe/observe.ts';
 export type { PresentFailure, ResourceActivity } from './observe/resource-activity.ts';
 export type * from './plan/comparison.ts';
@@ -41,7 +46,6 @@ export { type ConditionReading, conditionText, readCondition } from './rules/con
 export { isKnownTimeZone, utcOffsetMs } from './rules/time-zone.ts';
 export { schedule } from './schedule.ts';
 export { metaAttributes, readFlag } from './settings/meta-attributes.ts';
-export { defaultOnFail } from './settings/operations.ts';
 export { withPresentSettings } from './settings/present-settings.ts';
 export { type Applied, type ApplyOptions, applyPlan, type Execution } from './simulate/apply-plan.ts';
 export { inject } from './simulate/inject.ts';

@@ -46,7 +46,7 @@ describe('the service of the reference cluster', () => {
       }),
     );
     for (const resource of MEMBERS) {
-      expect(isBefore(plan.graph, 'fence_reboot@nyx-primary', `${resource}_start_0@nyx-secondary`)).toBe(true);
+      expect(isBefore(plan.graph, 'fence_off@nyx-primary', `${resource}_start_0@nyx-secondary`)).toBe(true);
     }
   });
 

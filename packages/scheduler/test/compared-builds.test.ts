@@ -155,7 +155,7 @@ const withoutStep =
   });
 
 it.each<[string, keyof typeof CLUSTERS, string, string]>([
-  ['fencing', 'takeover', 'fence=reboot @lost', 'start a @n1'],
+  ['fencing', 'takeover', 'fence @lost', 'start a @n1'],
   ['unfencing', 'fabric', 'unfence @n1', 'start a @n1'],
   ['a probe', 'chain', 'probe a @n1', 'start a @n1'],
   ['the probe of a prerequisite', 'chain', 'probe a @n1', 'start b @n1'],
@@ -167,7 +167,7 @@ it.each<[string, keyof typeof CLUSTERS, string, string]>([
   ['a notification', 'newPrimary', 'promote a @n2', 'post-notify=promote a @n1'],
   ['a mandatory order', 'chain', 'start a @n1', 'start c @n1'],
   ['a mandatory order', 'movingGroup', 'stop c @n1', 'stop a @n1'],
-  ['a mandatory order', 'lostNode', 'fence=reboot @lost', 'stop b @n1'],
+  ['a mandatory order', 'lostNode', 'fence @lost', 'stop b @n1'],
   ['a mandatory order', 'stoppedBetween', 'stop c @n1', 'stop a @n1'],
   ['a mandatory order', 'belowMinimum', 'start a @n2', 'start b @n1'],
   ['a stop before a shutdown', 'movingGroup', 'stop a @n1', 'shutdown @n1'],
@@ -201,8 +201,8 @@ const START_OF_B = { verb: 'start', detail: '', resource: 'b', node: 'n1' };
 const FENCING_OF_LOST = { verb: 'fence', detail: 'reboot', resource: '', node: 'lost' };
 
 it.each<[string, keyof typeof CLUSTERS, Change]>([
-  ['FAULT first plan: fence less', 'takeover', withoutStep('fence=reboot @lost')],
-  ['FAULT outcome: fences less', 'takeover', withoutStep('fence=reboot @lost')],
+  ['FAULT first plan: fence less', 'takeover', withoutStep('fence @lost')],
+  ['FAULT outcome: fences less', 'takeover', withoutStep('fence @lost')],
   ['FAULT first plan: omits unfencing', 'fabric', withoutStep('unfence @n1')],
   ['FAULT first plan: omits a probe', 'movingGroup', withoutStep('probe a @n2')],
   ['FAULT first plan: omits the old instance', 'movingGroup', withoutStep('stop a @n1')],

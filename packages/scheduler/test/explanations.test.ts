@@ -17,19 +17,6 @@ import { hasCases, publishedCases } from './published-cases.ts';
 const all = process.env.NYX_REASONS === 'all';
 const SCORES_OF_EVERY = all ? 1 : 8;
 
-it('lists the score attribute of a node as a contribution to a resource score', () => {
-  const cib = `<cib><configuration><crm_config><cluster_property_set id="o">
-    <nvpair id="f" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
-    <nodes><node id="1" uname="one" score="100"/><node id="2" uname="two"/></nodes>
-    <resources><primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/></resources>
-    <constraints/></configuration><status/></cib>`;
-  const [web] = schedule(readCib(cib, { nowMs: 0 })).assignment.resources;
-  expect(web?.candidates.find(({ node }) => node === 'one')).toMatchObject({
-    score: 100,
-    preferences: [{ kind: 'node-score', source: 'one', score: 100 }],
-  });
-});
-
 it.skipIf(!hasCases)(
   'every score in the conformance cases is the sum of its preferences',
   () => {

@@ -6,10 +6,11 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { type ClusterModel, readCib, type Schedule, schedule, withSharedNames } from '../src/index.ts';
+import { type ClusterModel, readCib, type Schedule, schedule } from '../src/index.ts';
 import { generateCluster } from '../tools/fuzz/generate.ts';
 import { publishedCases } from './published-cases.ts';
 import { withOtherConstraintIds, withOtherNames, withoutMarks } from './renamed-model.ts';
+import { withSharedNames } from './shared-names.ts';
 
 const all = process.env.NYX_REASONS === 'all';
 

@@ -110,7 +110,7 @@ describe('starting resources after a node is lost', () => {
       size = before.size;
       for (const { first, then } of graph.edges) if (before.has(then)) before.add(first);
     }
-    return !before.has('fence_reboot@nyx-primary');
+    return !before.has('fence_off@nyx-primary');
   };
 
   it('waits for fencing by default', () => {

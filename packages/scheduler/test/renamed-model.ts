@@ -50,9 +50,6 @@ export function withOtherNames(model: ClusterModel): ClusterModel {
       ...device,
       ...(device.targets ? { targets: device.targets.map(marked) } : {}),
     })),
-    ...(model.fencingLevels
-      ? { fencingLevels: model.fencingLevels.map((level) => ({ ...level, target: marked(level.target) })) }
-      : {}),
     resources: model.resources.map(renamedResource),
     constraints: renamedConstraints(model.constraints),
     history: model.history.map((entry) => ({

@@ -102,8 +102,8 @@ export const whatIfCommand: Command = {
   ],
   async run(context, given, options) {
     const { terminal } = context;
-    const assumptions = assumptionsIn(given);
     const file = await clusterOfFile(options, terminal);
+    const assumptions = assumptionsIn(given).map((text) => (file ? text.replace(/\S+/g, file.nameOf) : text));
     const isDetailed = Object.keys(TRANSITION_OPTIONS).some((name) => options.has(name));
     if (isDetailed || assumptions.length === 0 || (file === null && options.has('at')))
       return showTransitions(context, options, file, assumptions);

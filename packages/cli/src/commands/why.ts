@@ -17,10 +17,10 @@ const filesGiven = (options: GivenOptions): string =>
     .join('');
 
 async function askWhy(context: CommandContext, options: GivenOptions, resource: string): Promise<WhyAnswer> {
-  const model = (await clusterOfFile(options, context.terminal))?.model ?? null;
-  if (model === null) return context.api().why(resource);
+  const file = await clusterOfFile(options, context.terminal);
+  if (file === null) return context.api().why(resource);
   const { why: whyHere } = await import('@nyx/scheduler');
-  return whyHere(model, resource);
+  return whyHere(file.model, file.nameOf(resource));
 }
 
 async function lastArrival(context: CommandContext, resource: string): Promise<readonly ResourceArrival[]> {
@@ -41,10 +41,10 @@ async function askWhyNot(
   node: string,
 ): Promise<WhyNotAnswer> {
   const role = roleOption(options);
-  const model = (await clusterOfFile(options, context.terminal))?.model ?? null;
-  if (model === null) return context.api().whyNot(resource, node, role);
+  const file = await clusterOfFile(options, context.terminal);
+  if (file === null) return context.api().whyNot(resource, node, role);
   const { whyNot: whyNotHere } = await import('@nyx/scheduler');
-  return whyNotHere(model, resource, node, role);
+  return whyNotHere(file.model, file.nameOf(resource), file.nameOf(node), role);
 }
 
 export const whyCommand: Command = {

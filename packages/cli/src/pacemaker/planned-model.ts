@@ -2,15 +2,14 @@
  * Builds a scheduler model from a file named on the command line: a Pacemaker CIB (`--cib`), a Nyx configuration
  * (`--config`) or a report (`--report`). Without such a file, commands use the live cluster.
  */
-import { NyxError } from '@nyx/foundation';
-import type { ClusterModel, Predictor } from '@nyx/scheduler';
-import { originOf, readInputBytes, readInputFile } from '../arguments/input-file.ts';
+
 import { UsageError } from '../arguments/usage-error.ts';
 import type { GivenOptions, OptionDescriptions } from '../command.ts';
 import type { Terminal } from '../terminal/terminal.ts';
+import type { FileCluster } from './file-cluster.ts';
 
 export const FILE_OPTIONS: OptionDescriptions = {
-  cib: { value: 'FILE', help: 'Use a Pacemaker CIB instead of the live cluster' },
+  cib: { value: 'FILE', help: 'Use the import of a Pacemaker CIB instead of the live cluster' },
   config: {
     value: 'FILE',
     help: 'Use a configuration file instead of the live cluster, and assume that no resource is running yet',
@@ -37,55 +36,12 @@ export function momentOption(options: GivenOptions): number | null {
   return moment;
 }
 
-/** Predicts from a Nyx configuration file, assuming that all nodes are online and no resource is running. */
-async function predictorOfConfiguration(path: string, nowMs: number): Promise<Predictor> {
-  const { readConfiguration } = await import('@nyx/config');
-  const { withAssumedEdits } = await import('@nyx/config/editing');
-  const { assumedModel } = await import('@nyx/crm/planning');
-  const { modelPredictor } = await import('@nyx/scheduler');
-  const modelOf = (document: string): ClusterModel => {
-    const result = readConfiguration(document, path === '-' ? 'stdin' : path, {});
-    if (result.ok) return assumedModel(result.configuration, nowMs);
-    const [first] = result.errors;
-    const message = result.errors.map(({ rendered }) => rendered).join('\n\n');
-    throw new NyxError(first?.code ?? 'NYX_API_INTERNAL', `${message}\n`);
-  };
-  const document = readInputFile(path);
-  return modelPredictor(modelOf(document), (edits) => modelOf(withAssumedEdits(document, edits)));
-}
-
-/**
- * Returns the model of a CIB. Without `--at`, rules are evaluated at the time the CIB was saved, and a note says so.
- */
-async function modelOfCib(path: string, atMs: number | null, terminal: Terminal): Promise<ClusterModel> {
-  const { readCib } = await import('@nyx/scheduler');
-  const nowMs = atMs ?? Date.now();
-  const model = readCib(readInputFile(path), { nowMs, asSaved: atMs === null });
-  if (model.nowMs !== nowMs) {
-    terminal.note(
-      `Simulating as of ${new Date(model.nowMs).toISOString()}, when the CIB was saved. Use --at TIME for another time.`,
-    );
-  }
-  return model;
-}
-
-/** Returns the model that `nyxctl report` saved. Without `--at`, rules are evaluated at the time of the report. */
-async function modelOfReport(path: string, atMs: number | null): Promise<ClusterModel> {
-  const { savedModelIn } = await import('@nyx/report');
-  const model = await savedModelIn(readInputBytes(path), originOf(path));
-  return { ...model, nowMs: atMs ?? model.nowMs };
-}
-
 /** Returns the cluster that the given file describes, or `null` if the live cluster is to be used. */
-export async function clusterOfFile(options: GivenOptions, terminal: Terminal): Promise<Predictor | null> {
-  const cib = options.value('cib');
-  const configuration = options.value('config');
-  const report = options.value('report');
-  const [first, second] = ['cib', 'config', 'report'].filter((name) => options.has(name));
+export async function clusterOfFile(options: GivenOptions, terminal: Terminal): Promise<FileCluster | null> {
+  const [first, second] = (['cib', 'config', 'report'] as const).filter((name) => options.has(name));
   if (second !== undefined) throw new UsageError(`--${first} and --${second} cannot be used together.`);
   const atMs = momentOption(options);
-  if (configuration !== null) return predictorOfConfiguration(configuration, atMs ?? Date.now());
-  const model =
-    report !== null ? await modelOfReport(report, atMs) : cib !== null && (await modelOfCib(cib, atMs, terminal));
-  return model ? (await import('@nyx/scheduler')).modelPredictor(model) : null;
+  if (first === undefined) return null;
+  const { readFileCluster } = await import('./file-cluster.ts');
+  return readFileCluster(first, options.value(first) ?? '', atMs, terminal);
 }

@@ -86,16 +86,7 @@ function scoreLines({ resource, members, promotions }: WhyAnswer | WhyNotAnswer,
 }
 
 /** Action kinds that are self-explanatory, so their purpose is not printed. */
-const PLAIN_STEPS: readonly string[] = [
-  'start',
-  'stop',
-  'promote',
-  'demote',
-  'monitor',
-  'migrateTo',
-  'migrateFrom',
-  'reload',
-];
+const PLAIN_STEPS: readonly string[] = ['start', 'stop', 'promote', 'demote', 'monitor', 'migrateTo', 'migrateFrom'];
 
 /** Formats the planned actions and what each one waits for. */
 function stepLines({ actions, orders }: WhyAnswer, { styles, columns }: Paper): readonly string[] {

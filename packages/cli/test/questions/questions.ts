@@ -100,8 +100,8 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
   'not managed': {
     cluster: {
       nodes: TWO,
-      resources: primitive('web', meta('web', { 'is-managed': 'false' })),
-      runs: { web: ['alpha'] },
+      resources: primitive('web', meta('web', { 'is-managed': 'false' })) + primitive('mail'),
+      runs: { web: ['alpha'], mail: ['beta'] },
     },
     asked: [
       ['why', 'web'],

@@ -14,6 +14,7 @@ import type {
   OnFail,
   OrderedOperation,
   PlacementStrategy,
+  ResourceSettings,
 } from '@nyx/scheduler';
 import type { ALERT_EVENTS } from './alert-events.ts';
 import type { WitnessConfiguration } from './witness-settings.ts';
@@ -158,37 +159,9 @@ export interface ResourceOperations {
 }
 
 /** The complete meta attributes of a resource. */
-export interface ResourceMeta {
-  /** If not all resources can run, those with a higher priority are placed first. They also start first. */
-  readonly priority: number;
-  /** How strongly the resource prefers to stay on its current node. */
-  readonly stickiness: number;
-  /** The number of failures on a node after which the resource moves away. `null` means never. */
-  readonly migrationThreshold: number | null;
-  /** How long after the last failure the fail count expires. `null` means never. Only `default` is ever suspended. */
-  readonly failureTimeoutMs: number | null | 'default';
-  /** `Unpromoted` keeps a promotable resource running without promoting it. */
-  readonly targetRole: 'Started' | 'Unpromoted' | 'Stopped';
-  /** If false, the resource is monitored but never started or stopped. */
-  readonly isManaged: boolean;
-  /** If true, the resource is not started, stopped or monitored. */
-  readonly maintenance: boolean;
-  /**
-   * If false, this resource is stopped when it keeps failing, instead of forcing the resources that it is colocated
-   * with to move too.
-   */
-  readonly critical: boolean;
-  /**
-   * The precondition for a start. `null` means unfencing if a device has `unfence`, otherwise fencing if fencing is
-   * enabled, otherwise quorum.
-   */
-  readonly requires: 'nothing' | 'quorum' | 'fencing' | 'unfencing' | null;
-  /** The recovery policy if the resource is found active on more nodes than allowed. */
-  readonly multipleActive: 'stop-start' | 'stop-unexpected' | 'stop-only' | 'block';
-  /** If true, the resource moves without stopping, using its agent's `migrate_to` and `migrate_from`. */
-  readonly liveMigration: boolean;
-  /** If false, the agent's script runs even if Nyx has a built-in implementation of the agent. */
-  readonly builtIn: boolean;
+export interface ResourceMeta extends Omit<ResourceSettings, 'failureTimeoutMs'> {
+  /** Only `default` is ever suspended. */
+  readonly failureTimeoutMs: ResourceSettings['failureTimeoutMs'] | 'default';
   /** Whether the resource is tried again when failures have left it without a node. `null`: see `allowsRetry`. */
   readonly retry: boolean | null;
 }

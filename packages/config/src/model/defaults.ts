@@ -1,5 +1,7 @@
 /** The default configuration values, and the reasons for them. */
+
 import type { TimingProfile } from '@nyx/membership';
+import { RESOURCE_DEFAULTS } from '@nyx/scheduler/rules';
 import { EVENTS_FOR_PROGRAMS, OPERATOR_EVENTS } from './alert-events.ts';
 import {
   type AlertEvent,
@@ -15,21 +17,13 @@ import {
 export const DEFAULT_FAILURE_TIMEOUT_MS = 3_600_000;
 
 export const META_DEFAULTS: ResourceMeta = {
-  priority: 0,
+  ...RESOURCE_DEFAULTS,
   // The default stickiness exceeds the default location preference (50), so that a preference alone never moves a
   // running service and interrupts it.
   stickiness: 100,
   migrationThreshold: 3,
   failureTimeoutMs: 'default',
   retry: null,
-  targetRole: 'Started',
-  isManaged: true,
-  maintenance: false,
-  critical: true,
-  requires: null,
-  multipleActive: 'stop-start',
-  liveMigration: false,
-  builtIn: true,
 };
 
 export const DEFAULTS: ConfigurationDefaults = {

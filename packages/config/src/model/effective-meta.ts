@@ -1,5 +1,7 @@
-/** Resolves a resource's effective meta attributes: its own, then its group's or clone's, then the defaults. */
+/** Gives each primitive its effective meta attributes, apart from those that vary with time. */
+
 import { indexBy, memoized } from '@nyx/foundation';
+import { inherit } from '@nyx/scheduler/rules';
 import type {
   CloneConfiguration,
   ClusterConfiguration,
@@ -72,15 +74,13 @@ function placeAll(configuration: ClusterConfiguration): readonly PlacedPrimitive
   return configuration.resources.flatMap((resource): readonly PlacedPrimitive[] => {
     const clone = resource.kind === 'clone' ? resource : null;
     const content = clone?.copied ?? resource;
-    const inherited = { ...defaults, ...resource.meta };
     if (content.kind === 'clone') return [];
-    if (content.kind === 'primitive')
-      return [{ primitive: content, group: null, clone, meta: { ...inherited, ...content.meta } }];
-    return content.members.map((primitive) => ({
+    const group = content.kind === 'group' ? content.id : null;
+    return (content.kind === 'group' ? content.members : [content]).map((primitive) => ({
       primitive,
-      group: content.id,
+      group,
       clone,
-      meta: { ...inherited, ...primitive.meta },
+      meta: inherit<ResourceMeta>(defaults, [primitive.meta, content.meta, resource.meta]),
     }));
   });
 }

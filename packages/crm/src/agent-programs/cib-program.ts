@@ -137,7 +137,7 @@ function stateElement(model: ClusterModel, node: ClusterModel['nodes'][number]):
       in_ccm: isThere || presence === 'joining',
       crmd: isThere ? 'online' : 'offline',
       join: isThere ? 'member' : 'down',
-      expected: presence === 'left' || presence === 'neverSeen' ? 'down' : 'member',
+      expected: presence === 'left' ? 'down' : 'member',
     },
     [
       element('transient_attributes', { id }, block('instance_attributes', `status-${id}`, transientAttributes)),

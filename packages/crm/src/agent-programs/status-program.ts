@@ -88,7 +88,7 @@ function nodeElements(model: ClusterModel, activity: readonly ResourceActivity[]
       pending: presence === 'joining',
       unclean: unclean.includes(name),
       shutdown: shutdownRequested,
-      expected_up: presence !== 'left' && presence !== 'neverSeen',
+      expected_up: presence !== 'left',
       is_dc: name === model.dc,
       resources_running: activity.filter(({ activeOn }) => activeOn.includes(name)).length,
       type: 'member',

@@ -16,6 +16,8 @@ import { StateLog, unreadable } from '../storage/state-log.ts';
 import { StateStore } from './state-store.ts';
 
 export interface StoredCluster {
+  /** The committed configuration. */
+  readonly document: string;
   readonly events: readonly JournalEntry[];
   /** The stored versions of the configuration, newest first. */
   readonly revisions: readonly KeptDocument[];
@@ -32,6 +34,7 @@ export async function readStoredCluster(directory: string): Promise<StoredCluste
   const state = forPrograms(new StateLog().recover(log, path)?.state);
   if (!state) throw unreadable(`${path} contains no state yet`);
   return {
+    document: state.committed.document,
     events: reportingOf(state).journal.map(renderEntry),
     revisions: [...documentRevisions(state.committed)],
     credentials: state.committed.users

@@ -86,11 +86,11 @@ export function contextOf(basis: DryRunBasis, environment: Environment) {
 function submit(basis: DryRunBasis, context: ApplyContext, command: ClusterCommand, requester: Requester) {
   if (basis.frozenBy && !isAllowedWhileFrozen(command)) return frozenRefusal(basis.frozenBy, command);
   if (command.type === 'recover' && basis.isWaiting) return recoveryRefusal(context, command.confirm);
-  const { state, configuration, environment, sender } = context;
+  const { state, configuration, environment } = context;
   const refusal = refusalBeforeSending(
     { ...basis, state, configuration, schedule: environment.schedule, problems: () => [] },
     command,
-    sender,
+    context,
   );
   if (refusal) return withPlacementReason(refusal, command, modelOf(context, basis.quorate), context);
   applyCommand(context, { type: 'command', commandId: 'dry-run', command, requester });

@@ -1,21 +1,23 @@
 /** Refuses a move that would miss its destination, leave a part of its service stopped, or be undone at once. */
 
 import { type PlacedPrimitive, partsOfUsers, primitiveOf, serviceLayout, topLevelOf, withoutNumber } from '@nyx/config';
-import { joinSentences, listed, t } from '@nyx/foundation';
-import { applyPlan, type ClusterModel, parseScore, type Schedule } from '@nyx/scheduler';
-import { GENERATED, INFINITY } from '@nyx/scheduler/replay';
+import { joinSentences, listed, nodeName, resourceId, t } from '@nyx/foundation';
+import type { Planned } from '@nyx/scheduler';
+import { type ClusterModel, parseScore, type Schedule } from '@nyx/scheduler';
+import { INFINITY } from '@nyx/scheduler/replay';
 import { planWithFutureScores } from '../health/future-scores.ts';
 import { decideMove } from '../replicated/apply/commands/requests.ts';
 import { primitivesNamed } from '../replicated/apply/names.ts';
 import { activityIn, activityOf } from '../replicated/model/activity.ts';
-import { type ConfiguredState, isNodeOnline, onlineNames } from '../replicated/state/cluster-state.ts';
+import { type ConfiguredState, isNodeOnline, onlineNames, withCommitted } from '../replicated/state/cluster-state.ts';
+import { withLatestEvents } from '../replicated/state/reporting-data.ts';
 import type { Refusal } from '../reporting/refusals.ts';
-import { clusterModel, wallClock } from '../scheduling/cluster-model.ts';
+import { clusterModel } from '../scheduling/cluster-model.ts';
 import { endedResources } from '../scheduling/ended-resources.ts';
+import { type Prediction, predictedPlans } from './predicted-plans.ts';
 import { targetRefusal } from './unfit-refusals.ts';
 
-type View = ConfiguredState &
-  Parameters<typeof clusterModel>[0] & { readonly schedule: (model: ClusterModel) => Schedule };
+type View = Omit<Prediction, 'lastSeen'>;
 
 interface Move {
   /** As the operator has named it. */
@@ -27,32 +29,55 @@ interface Move {
 
 /** Returns `null` if the move can be sent. Refusals that need no plan are left to its delivery. */
 export function moveRefusal(view: View, resource: string, to: string | null): Refusal | null {
-  const { configuration, epochMs } = view;
+  const { configuration, writer } = view;
   const [placed] = primitivesNamed(configuration, resource);
   if (!placed) return null;
   const move = { resource, placed, to };
   const assumed = { ...view.state, transition: { ...view.state.transition } };
-  const context = { state: assumed, configuration, writer: wallClock(configuration, epochMs) };
+  const context = { state: assumed, configuration, writer };
   const command = { resource, node: to };
   const outcome = decideMove(context, command);
   if ('code' in outcome && !mayBeLeaving(view, move)) return null;
   if (!('code' in outcome)) outcome.then();
-  const model = clusterModel({ ...view, state: assumed });
+  const model = modelOf({ ...view, state: assumed });
   // Only the plan for the move shows that an instance is pinned or blocked, so the replicas cannot refuse it.
   const planned = decideMove(context, command, activityIn(model, configuration));
   if ('code' in planned && !('code' in outcome)) return planned;
-  const plan = view.schedule(model);
+  const plans = predict(view, { state: assumed });
+  // The move ends when the cluster has settled.
+  const end = Math.max(
+    0,
+    plans.findLastIndex((each) => each.model.constraints.locations.some(({ origin }) => origin?.code === 'move')),
+  );
+  const forecast = { first: plans[0], plan: (plans[end] ?? plans[0]).plan, afterward: plans[end + 1]?.model };
+  const { plan } = forecast;
   const [unfit] =
     to === null ? placesIn(view, move, plan).flatMap((node) => targetRefusal(view.state, node) ?? []) : [];
   if (unfit) return unfit;
   const refusal =
-    missRefusal(view, move, plan) ?? stopRefusal(view, move, model, plan) ?? returnRefusal(view, move, model, plan);
+    missRefusal(view, move, plan) ?? stopRefusal(view, move, forecast) ?? returnRefusal(view, move, forecast);
   if (!refusal) return null;
   const from = assumed.transition.moves.find(
     (each) => 'resource' in outcome && each.resource === outcome.resource,
   )?.from;
   const remedy = joinSentences([...(from ? alternatives(view, move, from) : []), refusal.remedy]);
   return { code: 'NYX_CLUSTER_MOVE_REFUSED', message: refusal.message, remedy };
+}
+
+interface Forecast {
+  readonly first: Planned;
+  /** The last plan of the move, after which nothing is left to do. */
+  readonly plan: Schedule;
+  /** The cluster when the move has ended, unless the plans never do. */
+  readonly afterward: ClusterModel | undefined;
+}
+
+const modelOf = (view: View): ClusterModel => clusterModel({ ...view, epochMs: view.writer.epochMs });
+
+/** Leaves out the event log, which is the largest part of the state, and which the prediction would copy. */
+function predict(view: View, changes: Partial<ConfiguredState> = {}): ReturnType<typeof predictedPlans> {
+  const start = { ...view, ...changes, lastSeen: { state: view.state, model: modelOf(view) } };
+  return predictedPlans({ ...start, state: withLatestEvents(start.state, 0) });
 }
 
 type Obstacle = Required<Omit<Refusal, 'code'>>;
@@ -66,9 +91,9 @@ const placesIn = ({ configuration }: View, move: Move, { assignment }: Schedule)
     .flatMap(({ nextNode, nextRole }) => (isPromotable(move) && nextRole !== 'Promoted' ? [] : (nextNode ?? [])));
 
 /** Whether the resource is on the node while work is in progress. A move there must not succeed if it is on its way out. */
-function mayBeLeaving({ state, configuration, epochMs }: View, move: Move): boolean {
+function mayBeLeaving({ state, configuration, writer }: View, move: Move): boolean {
   if (move.to === null || state.settled || !isNodeOnline(state, move.to)) return false;
-  const activity = activityOf(state, configuration, wallClock(configuration, epochMs)).get(move.placed.primitive.id);
+  const activity = activityOf(state, configuration, writer).get(move.placed.primitive.id);
   return (isPromotable(move) ? activity?.promotedOn : activity?.activeOn)?.includes(move.to) ?? false;
 }
 
@@ -89,29 +114,33 @@ function missRefusal(view: View, move: Move, plan: Schedule): Obstacle | null {
     : { message: t`cannot move ${resource}: no other node can run it`, remedy };
 }
 
-/** Returns the primitives that run or are promoted now, and on no node after the plan. */
-function endedBy({ state, configuration }: View, plan: Schedule): readonly string[] {
-  const { stopped, demoted } = endedResources(plan, plan, new Set(onlineNames(state)), configuration);
+/** Returns the primitives that run or are promoted before the plan `first`, and on no node after the plan `last`. */
+function endedBy({ state, configuration }: View, first: Schedule, last: Schedule): readonly string[] {
+  const { stopped, demoted } = endedResources(first, last, new Set(onlineNames(state)), configuration);
   return [...stopped, ...demoted];
 }
 
-function stopRefusal(view: View, move: Move, model: ClusterModel, plan: Schedule): Obstacle | null {
+const lastOf = (plans: ReturnType<typeof predict>): Schedule => (plans.at(-1) ?? plans[0]).plan;
+
+function stopRefusal(view: View, move: Move, { first, plan }: Forecast): Obstacle | null {
   const parts = partsAtStake(view, move);
-  const criticalIn = (each: Schedule): readonly string[] =>
-    endedBy(view, each).filter((id) => {
+  const criticalIn = (last: Schedule): readonly string[] =>
+    endedBy(view, first.plan, last).filter((id) => {
       const placed = primitiveOf(view.configuration, id);
       return placed?.meta.critical && parts.has(topLevelOf(placed));
     });
-  if (criticalIn(plan).length === 0) return null;
+  const atRisk = criticalIn(plan);
+  if (atRisk.length === 0) return null;
   // A database on the moved volume gets its promotion score only once it runs on the destination.
-  const hopeful = planWithFutureScores(view.configuration, model, plan, view.schedule)?.plan ?? plan;
-  const endedAnyway = endedBy(view, view.schedule(clusterModel(view)));
-  const ended = criticalIn(hopeful).filter((id) => !endedAnyway.includes(id));
+  const hopeful =
+    planWithFutureScores(view.configuration, first.model, first.plan, view.environment.schedule)?.plan ?? plan;
+  const [endedAnyway, endedDespiteScores] = [criticalIn(lastOf(predict(view))), criticalIn(hopeful)];
+  const ended = atRisk.filter((id) => endedDespiteScores.includes(id) && !endedAnyway.includes(id));
   if (ended.length === 0) return null;
-  const [first] = placesIn(view, move, plan);
+  const [destination = null] = placesIn(view, move, plan);
   return {
     message: t`cannot move ${move.resource}: ${listed(ended)} would have no node to run on`,
-    remedy: detailsOf({ ...move, to: move.to ?? first ?? null }),
+    remedy: detailsOf({ ...move, to: move.to ?? destination }),
   };
 }
 
@@ -127,10 +156,9 @@ function partsAtStake({ configuration }: View, { placed }: Move): ReadonlySet<st
 }
 
 /** The plan that follows the move is unknown while other work is in progress. */
-function returnRefusal(view: View, move: Move, model: ClusterModel, plan: Schedule): Obstacle | null {
-  if (!view.state.settled) return null;
-  const { constraints } = clusterModel(view);
-  const later = view.schedule(withEqualScores({ ...applyPlan(model, plan).model, constraints }, plan));
+function returnRefusal(view: View, move: Move, { first, plan, afterward }: Forecast): Obstacle | null {
+  if (!view.state.settled || !afterward) return null;
+  const later = view.environment.schedule(withEqualScores(afterward, first.plan));
   const places = placesIn(view, move, plan);
   const elsewhere = placesIn(view, move, later).find((node) => !places.includes(node));
   if (elsewhere === undefined) return null;
@@ -162,20 +190,31 @@ function withEqualScores(model: ClusterModel, plan: Schedule): ClusterModel {
 /** Returns the advice for each other command that would move the resource as requested, and leave nothing stopped. */
 function alternatives(view: View, move: Move, from: string): readonly string[] {
   const { resource } = move;
-  const model = clusterModel(view);
-  const works = (changed: ClusterModel): boolean => {
-    const plan = view.schedule(changed);
-    const isFit = placesIn(view, move, plan).every((node) => targetRefusal(view.state, node) === null);
-    return isFit && missRefusal(view, move, plan) === null && endedBy(view, plan).length === 0;
+  const { state, configuration } = view;
+  const works = (changes: Partial<ConfiguredState>): boolean => {
+    const plans = predict(view, changes);
+    const plan = lastOf(plans);
+    const isFit = placesIn(view, move, plan).every((node) => targetRefusal(state, node) === null);
+    return isFit && missRefusal(view, move, plan) === null && endedBy(view, plans[0].plan, plan).length === 0;
   };
-  const ban = { ...GENERATED.ban(resource), resource, node: from, score: -INFINITY };
-  const banned = { ...model, constraints: { ...model.constraints, locations: [...model.constraints.locations, ban] } };
-  const nodes = model.nodes.map((node) => (node.name === from ? { ...node, standby: true } : node));
+  const place = { resource: resourceId(resource), role: null, nodes: nodeName(from) };
+  const ban = {
+    kind: 'location',
+    id: 'ban',
+    ...place,
+    score: -INFINITY,
+    scoreAttribute: null,
+    discovery: 'always',
+  } as const;
+  const banned = { configuration: { ...configuration, constraints: [...configuration.constraints, ban] } };
+  const attributes = { ...state.committed.attributes, [from]: { standby: true } };
   return [
     // A ban of a promotable clone would also stop its replica, which an operator would not expect.
     ...(!isPromotable(move) && works(banned)
       ? [t`To keep ${resource} off ${from} until you unban it, run \`nyxctl ban ${resource} ${from}\`.`]
       : []),
-    ...(works({ ...model, nodes }) ? [t`To move all resources off ${from}, run \`nyxctl standby ${from}\`.`] : []),
+    ...(works({ state: withCommitted(state, { attributes }) })
+      ? [t`To move all resources off ${from}, run \`nyxctl standby ${from}\`.`]
+      : []),
   ];
 }

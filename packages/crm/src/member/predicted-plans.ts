@@ -42,17 +42,7 @@ const PLANS_MAX = 10;
 /** An instance is probed with the parameters of its start, and then with the configured ones. */
 const PROBE_ROUNDS = 2;
 /** The order in which one plan changes one instance. The result of a `migrateTo` begins its `migrateFrom`. */
-const STEPS = [
-  'clearFailCount',
-  'cancel',
-  'migrateTo',
-  'demote',
-  'stop',
-  'start',
-  'reload',
-  'promote',
-  'monitor',
-] as const;
+const STEPS = ['clearFailCount', 'cancel', 'migrateTo', 'demote', 'stop', 'start', 'promote', 'monitor'] as const;
 
 /** The cluster before the command. A command can discard what is known about an instance, but not change the instance. */
 interface LastSeen {

@@ -2,7 +2,6 @@
 
 import { nameInState, primitiveOf } from '@nyx/config';
 import { withAssumedEdits } from '@nyx/config/editing';
-import type { Override } from '@nyx/contract';
 import { assert, assertNever, NyxError } from '@nyx/foundation';
 import {
   type AssumedEdit,
@@ -12,6 +11,7 @@ import {
   type Faults,
   hasWork,
   type InjectedNodeState,
+  isReplacedBy,
   type OperationOutcome,
   type Predictor,
   type Settled,
@@ -72,28 +72,19 @@ function withAssumptions(start: Prediction, { edits, events }: Assumptions): Pre
   return prediction;
 }
 
-/** An assumed setting also replaces the command that has overridden it. */
 function reconfigure(prediction: Prediction, edits: readonly AssumedEdit[]): void {
   const { state } = prediction;
-  const isReplaced = ({ kind, node, resource }: Override): boolean =>
-    edits.some(
-      (edit) =>
-        edit.kind === 'setting' &&
-        node === null &&
-        edit.resource === resource &&
-        edit.name === (kind === 'stop' ? 'target-role' : kind),
-    );
   const { document, overrides } = state.committed;
   state.committed = {
     ...state.committed,
     document: withAssumedEdits(document, edits),
-    overrides: overrides.filter((override) => !isReplaced(override)),
+    overrides: overrides.filter((override) => !isReplacedBy(edits, override)),
   };
   adoptConfiguration(prediction);
 }
 
 function assumeEvent(prediction: Prediction, event: AssumedEvent): void {
-  const { state, environment, writer } = prediction;
+  const { state } = prediction;
   const context = { ...prediction, requester: REQUESTER };
   const setAttribute = (scope: AttributeScope, owner: string, name: string, value: string | null): void => {
     state.agentAttributes = withChange(state.agentAttributes, { scope, owner, name, value, delayMs: 0 });
@@ -118,10 +109,8 @@ function assumeEvent(prediction: Prediction, event: AssumedEvent): void {
       const { resource, node = null } = event;
       return request(decideCleanup(context, { type: 'cleanup', resource, node, acceptDataLoss: true }));
     }
-    case 'move': {
-      const view = { ...prediction, epochMs: writer.epochMs, schedule: environment.schedule };
-      return request(moveRefusal(view, event.resource, event.node) ?? decideMove(context, event));
-    }
+    case 'move':
+      return request(moveRefusal(prediction, event.resource, event.node) ?? decideMove(context, event));
     default:
       return assertNever(event, 'unhandled assumption');
   }

@@ -13,7 +13,7 @@ import { takeoverGap } from '../health/takeover.ts';
 import { acknowledgmentRefusal } from '../replicated/apply/commands/acknowledgments.ts';
 import { namedNodes } from '../replicated/apply/commands/changes.ts';
 import { peerRestartRefusal } from '../replicated/apply/commands/requests.ts';
-import type { Consequence, ConsequenceOf, Environment } from '../replicated/apply/context.ts';
+import type { ApplyContext, Consequence, ConsequenceOf, Environment } from '../replicated/apply/context.ts';
 import { commandLevel, featureLevelRefusal } from '../replicated/apply/feature-level.ts';
 import { isMember } from '../replicated/machines/node-machine.ts';
 import { guarded } from '../replicated/reporting/guard.ts';
@@ -63,11 +63,16 @@ const DEADLINE_TIMER = 'submissions/deadline/';
 const PARTITION_DEADLINE_MS = 5000;
 
 /**
- * Returns why the node `self` refuses a command without sending it, or `null`. Conditions that depend on the agreed
+ * Returns why the sender in `context` refuses a command without sending it, or `null`. Conditions that depend on the agreed
  * order are checked on delivery.
  */
-export function refusalBeforeSending(view: SubmissionView, command: ClusterCommand, self: string): Refusal | null {
-  const { configuration } = view;
+export function refusalBeforeSending(
+  view: SubmissionView,
+  command: ClusterCommand,
+  context: ApplyContext,
+): Refusal | null {
+  const { configuration, quorate } = view;
+  const self = context.sender;
   if (!view.ready || !configuration)
     return { code: 'NYX_CLUSTER_NOT_READY', message: t`cannot accept commands yet: ${view.reason}` };
   // An older member cannot decode an unknown command, so this check cannot wait until the command is delivered.
@@ -87,7 +92,8 @@ export function refusalBeforeSending(view: SubmissionView, command: ClusterComma
     return peerRestartRefusal(view.state, self, view.clusterMs) ?? leaveRefusal(configured, self);
   if (command.type === 'acknowledge')
     return acknowledgmentRefusal(guarded(view.state, 'listing the problems', view.problems) ?? [], command.id);
-  if (command.type === 'move') return moveRefusal(configured, command.resource, command.node);
+  if (command.type === 'move')
+    return moveRefusal({ ...context, configuration, quorate }, command.resource, command.node);
   if (command.type === 'test-failover') return failoverTestRefusal(configured, command.node);
   if (command.type === 'measure-fencing') return measurementRefusal(configured, self, command.node);
   return null;

@@ -37,8 +37,6 @@ function describeStep({ action, resource, from, to }: Static<typeof PlanStep>): 
       return t`restart ${resource} on ${to ?? from}`;
     case 'recover':
       return t`recover ${resource} on ${to ?? from}`;
-    case 'reload':
-      return t`reload ${resource} on ${to ?? from}`;
     case 'promote':
       return t`promote ${resource} on ${to ?? from}`;
     case 'demote':

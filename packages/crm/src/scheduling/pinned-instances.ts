@@ -14,7 +14,7 @@ import { unmanagedBy } from '../replicated/state/overrides.ts';
 
 type Pin = NonNullable<ClusterModel['pinned']>[number];
 
-const KEEPS_RUNNING: readonly SummaryEntry['verb'][] = ['Start', 'Promote', 'Reload'];
+const KEEPS_RUNNING: readonly SummaryEntry['verb'][] = ['Start', 'Promote'];
 
 /** Returns the model in which each instance is pinned that would be stopped or demoted under an unmanaged resource. */
 export function withPinnedInstances(cluster: ConfiguredState, model: ClusterModel): ClusterModel {

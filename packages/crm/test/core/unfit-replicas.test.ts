@@ -1,8 +1,10 @@
 /** A replica with incomplete data provides no redundancy, even if its agent gives it a promotion score. */
+
 import { assert } from '@nyx/foundation';
 import { expect, test } from 'vitest';
 import { cachingEnvironment } from '../../src/environment.ts';
 import { takeoverGap } from '../../src/health/takeover.ts';
+import { contextOf } from '../../src/member/dry-run.ts';
 import { refusalBeforeSending } from '../../src/member/submissions.ts';
 import { renderPhrase } from '../../src/reporting/phrases.ts';
 import { clusterModel } from '../../src/scheduling/cluster-model.ts';
@@ -40,13 +42,17 @@ function clusterWith(disks: { readonly alpha: string; readonly beta: string }) {
     partitionRole: 'primary' as const,
   };
   const member = { ...view, isRecovered: false, ready: true, reason: '', summaries: [] };
+  const context = contextOf(
+    { ...member, members: [], sender: 'alpha', isWaiting: false, frozenBy: null },
+    cachingEnvironment(schedule),
+  );
   const model = clusterModel(view);
   const plan = schedule(model);
   return {
     promoted: plan.assignment.resources.find(({ nextRole }) => nextRole === 'Promoted')?.nextNode,
     gap: renderPhrase(takeoverGap(view, model, plan, 'alpha')?.why ?? '') || undefined,
-    standby: refusalBeforeSending(member, { type: 'standby', nodes: ['alpha'], stopServices: false }, 'alpha')?.code,
-    leave: refusalBeforeSending(member, { type: 'leave', stopServices: false }, 'alpha')?.code,
+    standby: refusalBeforeSending(member, { type: 'standby', nodes: ['alpha'], stopServices: false }, context)?.code,
+    leave: refusalBeforeSending(member, { type: 'leave', stopServices: false }, context)?.code,
   };
 }
 

@@ -146,7 +146,6 @@ it.each<[Instance['state'], InstanceEvent, OperationInFlight['kind'], Partial<In
   ['unknown', 'STOP', 'stop', {}, { state: 'unknown', history: [] }],
   ['started', 'STOP', 'monitor', {}, { state: 'stopping' }],
   ['started', 'STOP', 'probe', {}, { state: 'stopping' }],
-  ['started', 'FOUND_STARTED', 'reload', {}, { state: 'started' }],
 ])(
   'an instance that was %s before %s is restored as listed if its %s never ran',
   (state, event, kind, meanwhile, expected) => {

@@ -263,10 +263,6 @@ describe('a result', () => {
         `${DONE} promotion-moved`,
       ],
     ],
-    'of a reload replaces the start parameters only if it succeeded, and gives no ownership': [
-      ['started', 'reload', {}, {}, { state: 'started', ...NEW, ownership: { start: 'none' } }, DONE],
-      ['started', 'reload', { exitCode: 1 }, {}, OLD, FAILED],
-    ],
     'of a notification is only logged': [
       [
         'started',

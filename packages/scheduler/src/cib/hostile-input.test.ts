@@ -36,11 +36,6 @@ describe('an error names the limit that is exceeded:', () => {
       '"c" would have',
     ],
     [
-      'pairs of ordered resources',
-      cib(many(400).map(dummy).join(''), `<rsc_order id="o">${everybody(400)}</rsc_order>`),
-      'the resource sets of "o" expand to more than',
-    ],
-    [
       'pairs of colocated resources',
       cib(many(400).map(dummy).join(''), `<rsc_colocation id="c">${everybody(400)}</rsc_colocation>`),
       'the colocations expand to more than',

@@ -1,7 +1,9 @@
 /** Tests the CIB reader. Corrupt and hostile documents must produce an error that gives the location, never a crash. */
+
 import { isNyxError } from '@nyx/foundation';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { lackingSetting } from '../../tools/outcomes/lacking-settings.ts';
 import { schedule } from '../schedule.ts';
 import { readCib } from './read-cib.ts';
 
@@ -74,37 +76,25 @@ const meta = (name: string, value: string): string =>
   `<meta_attributes id="m"><nvpair id="n" name="${name}" value="${value}"/></meta_attributes>`;
 const webWith = (inside: string): string => cib(DUMMY.replace('/>', `>${inside}</primitive>`));
 
-describe.each([
-  ['option shutdown-lock=true', withOption('shutdown-lock', 'true')],
-  ['option stop-all-resources=yes', withOption('stop-all-resources', 'yes')],
-  ['option remove_after_stop=1', withOption('remove_after_stop', '1')],
-  ['option enable-startup-probes=false', withOption('enable-startup-probes', 'false')],
-  ['option no-quorum-policy=fence', withOption('no-quorum-policy', 'fence')],
-  ['"far" is a ping node', cib('').replace('</nodes>\n', '\n<node id="2" uname="far" type="ping"/></nodes>')],
-  ['"vm" is the container', webWith(meta('container', 'vm'))],
+it.each([
+  ['shutdown-lock=true', withOption('shutdown-lock', 'true')],
+  ['stop-all-resources=yes', withOption('stop-all-resources', 'yes')],
+  ['remove_after_stop=1', withOption('remove_after_stop', '1')],
+  ['enable-startup-probes=false', withOption('enable-startup-probes', 'false')],
+  ['no-quorum-policy=fence', withOption('no-quorum-policy', 'fence')],
+  ['node-pending-timeout=2h', withOption('node-pending-timeout', '2h')],
+  ['a ping node', cib(DUMMY).replace('</nodes>', '<node id="2" uname="far" type="ping"/></nodes>')],
+  ['container=vm', webWith(meta('container', 'vm'))],
+  ['allow-unhealthy-nodes=true', webWith(meta('allow-unhealthy-nodes', 'true'))],
   [
-    '"op" sets on-fail=restart-container',
+    'on-fail=restart-container',
     webWith('<operations><op id="op" name="monitor" interval="10" on-fail="restart-container"/></operations>'),
   ],
-  ['"g" sets or inherits collocated=false', cib(`<group id="g">${meta('collocated', 'false')}${DUMMY}</group>`)],
-  [
-    '"g" sets or inherits ordered=false',
-    cib(`<clone id="c">${meta('ordered', 'false')}<group id="g">${DUMMY}</group></clone>`),
-  ],
-])('a setting that Nyx lacks: %s', (problem, text) => {
-  it('is refused by name, with the location and a remedy', () => {
-    expect(() => readCib(text, { nowMs: 0 })).toThrow(
-      expect.objectContaining({
-        code: 'NYX_SCHEDULER_UNSUPPORTED',
-        message: expect.stringMatching(`^line 3, column \\d+: .*${problem}`),
-        remedy: expect.stringContaining('nyxctl import'),
-      }),
-    );
-  });
-
-  it.each([{ approximatesSettings: true }, { omitsUnsupported: true }])('is read with %o', (options) => {
-    expect(readCib(text, { nowMs: 0, ...options }).nodes).toMatchObject([{ name: 'node1' }]);
-  });
+  ['collocated=false', cib(`<group id="g">${meta('collocated', 'false')}${DUMMY}</group>`)],
+  ['ordered=false', cib(`<clone id="c">${meta('ordered', 'false')}<group id="g">${DUMMY}</group></clone>`)],
+])('reads a CIB with %s, which the comparisons leave out', (setting, text) => {
+  expect(readCib(text, { nowMs: 0 }).nodes).toMatchObject([{ name: 'node1' }]);
+  expect(lackingSetting(text)).toBe(setting);
 });
 
 it.each([
@@ -116,7 +106,7 @@ it.each([
   ['a cloned primitive with ordered=false', cib(`<clone id="c">${meta('ordered', 'false')}${DUMMY}</clone>`)],
   ['a parameter named container', webWith(meta('container', 'vm').replaceAll('meta_', 'instance_'))],
 ])('reads a setting that changes no rule: %s', (_, text) => {
-  expect(readCib(text, { nowMs: 0 }).resources).toHaveLength(1);
+  expect(lackingSetting(text)).toBeNull();
 });
 
 describe('resource sets', () => {

@@ -6,21 +6,34 @@
  * tags and references. Features that current Pacemaker has dropped (the nagios and upstart resource classes) are omitted together with everything that refers to them.
  */
 
-import type { ClusterModel, FencingLevel } from '../model/cluster-model.ts';
-import { configuredTree } from '../model/resource-tree.ts';
+import type { ClusterModel, FenceDeviceModel } from '../model/cluster-model.ts';
+import { configuredTree, primitivesIn } from '../model/resource-tree.ts';
 import type { Clock } from '../rules/time-zone.ts';
 import { settingsIn } from '../settings/meta-attributes.ts';
 import { attributeBlocks, mergeBlocks } from './attribute-blocks.ts';
 import { type CibDocument, readBoolean } from './document.ts';
 import { parseXml } from './parse-xml.ts';
-import { readConstraints, unknownReferences } from './read-constraints.ts';
+import { readConstraints } from './read-constraints.ts';
 import { readMembers } from './read-members.ts';
-import { readConditionalOnFail, readSettings } from './read-operations.ts';
 import { readOptions, readWrittenOptions } from './read-options.ts';
 import { readResources } from './read-resources.ts';
 import { readFailCounts, readHistory } from './read-status.ts';
-import { refuseBundlesAndRemoteNodes, refuseSettings, refuseTickets } from './unsupported.ts';
+import { refuseBundlesAndRemoteNodes, refuseTickets } from './unsupported.ts';
 import { childOf, childrenOf, errorAt, type XmlElement } from './xml-tree.ts';
+
+/** A Pacemaker cluster. Its fence devices are also among its resources, because Pacemaker places them. */
+export interface Cib extends ClusterModel {
+  /** The cluster options by their current names, including those that the scheduler lacks. */
+  readonly writtenOptions: Readonly<Record<string, string>>;
+  readonly fencingLevels: readonly FencingLevel[];
+}
+
+/** One level of a fencing topology: the devices to use for a target node. Levels are tried in order. */
+export interface FencingLevel {
+  readonly target: string;
+  readonly level: number;
+  readonly devices: readonly string[];
+}
 
 export interface ReadCibOptions {
   /** The current time in milliseconds since the Unix epoch. Used for date rules and failure expiry. */
@@ -34,36 +47,22 @@ export interface ReadCibOptions {
    * remote and guest nodes are read as ordinary primitives. A plan for such a model is not what Pacemaker would do.
    */
   readonly omitsUnsupported?: boolean;
-  /**
-   * If true, a setting that Nyx lacks is replaced as the import replaces it, instead of being refused: ping nodes are left
-   * out, `stop-all-resources` becomes the default `target-role`, and the others have no effect. Implied by `omitsUnsupported`.
-   */
-  readonly approximatesSettings?: boolean;
 }
 
 /**
  * Parses a CIB into a cluster model. Throws `NYX_SCHEDULER_INVALID_CIB`, with line and column, if the CIB is invalid, and
- * `NYX_SCHEDULER_UNSUPPORTED` if it has a bundle, a remote node, a guest node, a ticket or a setting that Nyx lacks. No
- * option omits a ticket: its resources would then run at two sites.
+ * `NYX_SCHEDULER_UNSUPPORTED` if it has a bundle, a remote node, a guest node or a ticket. No option omits a ticket: its
+ * resources would then run at two sites. A setting that Nyx lacks has no effect on the model, and the import reports it.
  */
-export function readCib(text: string, options: ReadCibOptions): ClusterModel {
+export function readCib(text: string, options: ReadCibOptions): Cib {
   const root = parseXml(text);
   if (root.name !== 'cib') throw errorAt(root, `the root element is <${root.name}>, not <cib>`);
   refuseTickets(root);
   if (!options.omitsUnsupported) refuseBundlesAndRemoteNodes(root);
   const nowMs = (options.asSaved ? savedAtMs(root) : null) ?? options.nowMs;
   const document = indexDocument(root, { nowMs, timeZone: options.timeZone });
-  const model = modelOf(document, nowMs, options.timeZone);
-  if (!options.omitsUnsupported && !options.approximatesSettings) refuseSettings(document, model);
-  return model;
+  return modelOf(document, nowMs, options.timeZone);
 }
-
-/** True if the CIB has `stop-all-resources` enabled, which even overrides a resource's own `target-role`. */
-export const stopsAllResources = (text: string, { nowMs, timeZone }: ReadCibOptions): boolean =>
-  stopsAll(readWrittenOptions(indexDocument(parseXml(text), { nowMs, timeZone })));
-
-const stopsAll = (written: Readonly<Record<string, string>>): boolean =>
-  readBoolean(written['stop-all-resources'], false);
 
 /** Returns the time at which the CIB was saved as scheduler input, or `null`. */
 function savedAtMs({ attributes }: XmlElement): number | null {
@@ -71,13 +70,16 @@ function savedAtMs({ attributes }: XmlElement): number | null {
   return seconds !== undefined && /^\d{1,12}$/.test(seconds) ? Number(seconds) * 1000 : null;
 }
 
-function modelOf(document: CibDocument, nowMs: number, timeZone: string | undefined): ClusterModel {
+function modelOf(document: CibDocument, nowMs: number, timeZone: string | undefined): Cib {
   const { root } = document;
   const written = readWrittenOptions(document);
-  const options = readOptions(written);
-  const nodes = readMembers(document, options);
-  const { resources, defaults, conditionalDefaults } = readResources(document, written);
   const configuration = childOf(root, 'configuration');
+  const operationDefaults: Record<string, string> = {};
+  const defaultBlocks = attributeBlocks(document, [childOf(configuration, 'op_defaults')], 'meta_attributes');
+  mergeBlocks(operationDefaults, defaultBlocks, document.clock);
+  const options = readOptions(written, operationDefaults.timeout);
+  const nodes = readMembers(document, { ...options, startupFencing: readBoolean(written['startup-fencing'], true) });
+  const { resources, defaults, conditionalDefaults } = readResources(document, written);
   // Constraints on an omitted bundle stay in the model, so that the import can report that it drops them.
   const bundles = childrenOf(childOf(configuration, 'resources'), 'bundle');
   const bundled = bundles.flatMap((bundle) => childrenOf(bundle, 'primitive'));
@@ -89,10 +91,8 @@ function modelOf(document: CibDocument, nowMs: number, timeZone: string | undefi
   const dcId = root.attributes['dc-uuid'];
   const dc = nodes.find((node) => node.id === dcId)?.name;
   const clusterName = written['cluster-name'];
-  const operationDefaults: Record<string, string> = {};
-  const defaultBlocks = attributeBlocks(document, [childOf(configuration, 'op_defaults')], 'meta_attributes');
-  mergeBlocks(operationDefaults, defaultBlocks, document.clock);
-  const conditionalOnFail = readConditionalOnFail(defaultBlocks);
+  const watchdog = readBoolean(written['have-watchdog'], false) ? [{ id: 'watchdog', agent: 'watchdog' }] : [];
+  const stopsAll = readBoolean(written['stop-all-resources'], false);
   return {
     nowMs,
     ...(timeZone === undefined ? {} : { timeZone }),
@@ -101,19 +101,28 @@ function modelOf(document: CibDocument, nowMs: number, timeZone: string | undefi
     nodes,
     ...(dc === undefined ? {} : { dc }),
     ...(clusterName === undefined ? {} : { clusterName }),
-    fenceDevices: [],
+    writtenOptions: written,
+    fenceDevices: [...fenceDevicesOf(document, resources), ...watchdog],
     fencingLevels: readFencingLevels(configuration),
     resources,
-    resourceDefaults: { ...settingsIn(defaults), ...(stopsAll(written) && { targetRole: 'Stopped' }) },
+    resourceDefaults: { ...settingsIn(defaults), ...(stopsAll && { targetRole: 'Stopped' }) },
     ...(conditionalDefaults.length > 0 ? { conditionalDefaults } : {}),
-    operationDefaults: readSettings(operationDefaults),
-    ...(conditionalOnFail.length === 0 ? {} : { conditionalOnFail }),
     constraints: readConstraints(document, known),
-    unknownReferences: unknownReferences(document, known),
     history: readHistory(document, nodes),
     failCounts: readFailCounts(nodes),
     inFlight: [],
   };
+}
+
+/** A CIB need not mark a device that unfences by its agent's metadata. A resource that requires unfencing then shows that it has one. */
+function fenceDevicesOf({ byId }: CibDocument, resources: Cib['resources']): readonly FenceDeviceModel[] {
+  const unfences = [...byId.values()].some(
+    ({ attributes: { name, value } }) => (name === 'provides' || name === 'requires') && value === 'unfencing',
+  );
+  return resources
+    .flatMap(primitivesIn)
+    .filter(({ agent }) => agent.class === 'stonith')
+    .map(({ id, agent }) => ({ id, agent: agent.type, ...(unfences && { provides: 'unfencing' }) }));
 }
 
 function indexDocument(root: XmlElement, clock: Clock): CibDocument {

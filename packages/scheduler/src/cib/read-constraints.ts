@@ -1,6 +1,3 @@
-/** Reads constraints from a CIB. References to templates and tags are read as resource sets. */
-import { PAIRS_MAX } from '../model/check.ts';
-import type { UnknownReference } from '../model/cluster-model.ts';
 import type {
   ColocationConstraint,
   ConstraintRole,
@@ -24,6 +21,9 @@ export interface KnownResources {
   readonly all: ReadonlySet<string>;
   readonly top: readonly string[];
 }
+
+/** Far above any real configuration. It keeps a hostile CIB from exhausting the memory. */
+const PAIRS_MAX = 100_000;
 
 type Mutable<T> = { -readonly [Key in keyof T]: T[Key] extends readonly (infer Item)[] ? Item[] : T[Key] };
 
@@ -66,30 +66,16 @@ const roleOf = (text: string | undefined): { role?: ConstraintRole } => {
 
 /** Expands a reference to resource IDs: a single resource, the members of a tag, or the users of a template. */
 function expand(document: CibDocument, known: KnownResources, id: string): readonly string[] {
-  if (known.all.has(id)) return [id];
+  if (isPlain(document, known, id)) return [id];
   const group = document.tags.get(id) ?? document.templateUsers.get(id);
   return (group ?? []).flatMap((member) =>
     known.all.has(member) ? [member] : (document.templateUsers.get(member) ?? []),
   );
 }
 
-/** Returns the names in constraints that are not a resource, tag or template. Such references have no effect. */
-export function unknownReferences(document: CibDocument, known: KnownResources): readonly UnknownReference[] {
-  const constraints = childOf(childOf(document.root, 'configuration'), 'constraints')?.children ?? [];
-  return constraints.flatMap((element) => {
-    const { id = '', rsc, 'with-rsc': withRsc, first, then } = element.attributes;
-    const inSets = childrenOf(element, 'resource_set').flatMap((set) =>
-      childrenOf(resolveReference(document, set), 'resource_ref').map((reference) => reference.attributes.id),
-    );
-    const named = [rsc, withRsc, first, then, ...inSets].filter((name) => name !== undefined);
-    const isUnknown = (name: string): boolean =>
-      !known.all.has(name) && !document.tags.has(name) && document.byId.get(name)?.name !== 'template';
-    const others = named.filter((name) => !isUnknown(name));
-    return [...new Set(named.filter(isUnknown))].map((name) => ({ constraint: id, name, others }));
-  });
-}
-
-const isPlain = (known: KnownResources, id: string): boolean => known.all.has(id);
+/** A misspelled name stays in the model, where it has no effect, so that the import can report it. */
+const isPlain = ({ byId }: CibDocument, known: KnownResources, id: string): boolean =>
+  known.all.has(id) || !byId.has(id);
 
 const ORDERED: readonly OrderedOperation[] = ['start', 'stop', 'promote', 'demote'];
 
@@ -221,7 +207,7 @@ function readColocation(
   if (rsc === undefined || withRsc === undefined) return [];
   const dependentRole = readRole(element.attributes['rsc-role']);
   const primaryRole = readRole(element.attributes['with-rsc-role']);
-  if (isPlain(known, rsc) && isPlain(known, withRsc)) {
+  if (isPlain(document, known, rsc) && isPlain(document, known, withRsc)) {
     return [
       {
         ...shared,
@@ -233,7 +219,7 @@ function readColocation(
     ];
   }
   // Only one side of a colocation may be a tag or template. Anything more requires resource sets.
-  if (!isPlain(known, rsc) && !isPlain(known, withRsc)) return [];
+  if (!isPlain(document, known, rsc) && !isPlain(document, known, withRsc)) return [];
   const asSet = (resource: string, role: ConstraintRole | undefined): WrittenSet => ({
     id: resource,
     resources: expand(document, known, resource),
@@ -272,7 +258,7 @@ function readOrder(
   const firstAction = readOperation(element, 'first-action') ?? 'start';
   const thenAction = readOperation(element, 'then-action') ?? firstAction;
   const requireAll = element.attributes['require-all'];
-  if (isPlain(known, first) && isPlain(known, then)) {
+  if (isPlain(document, known, first) && isPlain(document, known, then)) {
     return [
       {
         ...shared,

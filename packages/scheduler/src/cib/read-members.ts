@@ -1,13 +1,17 @@
 /** Reads the nodes of a CIB: their configuration, and the membership and the attributes in the status section. */
 
 import type { NodeModel, NodePresence } from '../model/node.ts';
-import type { ClusterOptions } from '../model/options.ts';
 import { attributeBlocks, mergeBlocks } from './attribute-blocks.ts';
-import { type CibDocument, readBoolean, readScore, requiredAttribute } from './document.ts';
+import { type CibDocument, readBoolean, requiredAttribute } from './document.ts';
 import { childOf, childrenOf, type XmlElement } from './xml-tree.ts';
 
+type MemberOptions = Readonly<Record<'fencingEnabled' | 'startupFencing', boolean>>;
+
+/** A `failed` node is in the membership, but its controller has died or was rejected. Nyx has a fencing request for such a node. */
+type Presence = NodePresence | 'failed';
+
 /** Returns the configured cluster nodes in document order. A node that only the status section names is left out. */
-export function readMembers(document: CibDocument, options: ClusterOptions): readonly NodeModel[] {
+export function readMembers(document: CibDocument, options: MemberOptions): readonly NodeModel[] {
   const states = childrenOf(childOf(document.root, 'status'), 'node_state');
   const byId = Map.groupBy(states, ({ attributes }) => attributes.id);
   const byName = Map.groupBy(states, ({ attributes }) => attributes.uname);
@@ -21,7 +25,7 @@ export function readMembers(document: CibDocument, options: ClusterOptions): rea
 
 function readMember(
   document: CibDocument,
-  options: ClusterOptions,
+  options: MemberOptions,
   node: XmlElement,
   state: XmlElement | undefined,
 ): NodeModel {
@@ -35,24 +39,22 @@ function readMember(
   const transientAttributes = valuesOf(childOf(state, 'transient_attributes'), 'instance_attributes');
   const all = { ...attributes, ...transientAttributes };
   const shutdownRequested = isSet(all.shutdown);
-  const presence = state ? presenceOf(options, membershipOf(state), shutdownRequested) : 'neverSeen';
-  const joinedAt = secondsIn(state?.attributes.in_ccm);
+  const unseen = options.fencingEnabled && options.startupFencing ? 'lost' : 'left';
+  const presence = state ? presenceOf(options, membershipOf(state), shutdownRequested) : unseen;
   const unfencedAt = secondsIn(all['#node-unfenced']);
   const capacity = Object.entries(valuesOf(node, 'utilization'));
   return {
     id,
     name: node.attributes.uname ?? id,
-    presence,
+    presence: presence === 'failed' ? 'joining' : presence,
     standby: readBoolean(all.standby, false),
     maintenance: readBoolean(all.maintenance, false),
     shutdownRequested,
-    ...(isSet(all.terminate) &&
+    ...((isSet(all.terminate) || presence === 'failed') &&
       options.fencingEnabled &&
       presence !== 'left' && { fenceRequested: { code: 'fencing-requested' } }),
-    ...(presence === 'joining' && joinedAt > 1 && { joiningSinceMs: joinedAt * 1000 }),
     attributes,
     transientAttributes,
-    ...(node.attributes.score !== undefined && { score: readScore(node, node.attributes.score, 0) }),
     utilization: Object.fromEntries(capacity.map(([name, value]) => [name, Number.parseInt(value, 10) || 0])),
     ...(unfencedAt > 0 && { unfencedAt }),
   };
@@ -84,14 +86,14 @@ function membershipOf({ attributes: { in_ccm: member, crmd, join, expected } }: 
 }
 
 /** The presence of a node by its reach, and by whether it is expected to be up. */
-const PRESENCES: Readonly<Record<Membership['reach'], Record<'expected' | 'unexpected', NodePresence>>> = {
+const PRESENCES: Readonly<Record<Membership['reach'], Record<'expected' | 'unexpected', Presence>>> = {
   outside: { expected: 'lost', unexpected: 'left' },
   member: { expected: 'failed', unexpected: 'joining' },
   controller: { expected: 'joining', unexpected: 'joining' },
   joined: { expected: 'member', unexpected: 'joining' },
 };
 
-function presenceOf({ fencingEnabled }: ClusterOptions, membership: Membership, isLeaving: boolean): NodePresence {
+function presenceOf({ fencingEnabled }: MemberOptions, membership: Membership, isLeaving: boolean): Presence {
   const { reach, hasController, isExpected, isRejected } = membership;
   // Without fencing, Pacemaker waits for no node. One that has not joined counts as off.
   if (!fencingEnabled) return reach === 'joined' ? 'member' : reach === 'member' && isExpected ? 'lost' : 'left';

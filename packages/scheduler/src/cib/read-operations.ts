@@ -3,16 +3,15 @@
  */
 
 import { isOnFail } from '../model/on-fail.ts';
-import type { ConditionalOnFail, OperationModel, ResourceAgent, Role } from '../model/resource.ts';
+import type { OperationModel, PrimitiveModel, ResourceAgent, Role } from '../model/resource.ts';
 import { parseMoment } from '../rules/calendar.ts';
-import type { RuleContext } from '../rules/evaluate.ts';
-import { type AttributeBlock, attributeBlocks, mergeBlocks } from './attribute-blocks.ts';
-import { addMissing, readBoolean, readInterval, resolveReference } from './document.ts';
+import { attributeBlocks, mergeBlocks } from './attribute-blocks.ts';
+import { readBoolean, readInterval, resolveReference } from './document.ts';
 import type { ResourceContext } from './read-meta.ts';
 import { childrenOf, type XmlElement } from './xml-tree.ts';
 
 const OWN_ATTRIBUTES = new Set(['id', 'name', 'interval', 'description', 'id-ref']);
-const TYPED = new Set(['timeout', 'start-delay', 'interval-origin', 'on-fail', 'role', 'enabled', 'requires']);
+const TYPED = new Set(['timeout', 'start-delay', 'interval-origin', 'on-fail', 'role', 'enabled']);
 
 export function readRole(text: string | undefined): Role | undefined {
   switch (text?.toLowerCase()) {
@@ -40,7 +39,7 @@ export function readOperations(
   element: XmlElement,
   template: XmlElement | undefined,
   agent: ResourceAgent,
-): readonly OperationModel[] {
+): Pick<PrimitiveModel, 'operations' | 'disabledOperations'> {
   const written = (source: XmlElement | undefined): readonly XmlElement[] =>
     childrenOf(source, 'operations').flatMap((list) => childrenOf(resolveReference(context.document, list), 'op'));
   const key = (op: XmlElement): string => {
@@ -50,62 +49,41 @@ export function readOperations(
   const own = written(element);
   const replaced = new Set(own.map(key));
   const all = [...own, ...written(template).filter((op) => !replaced.has(key(op)))];
-  const configured = all.map((op) => readOperation(context, op, agent));
+  const read = (isEnabled: boolean) =>
+    all
+      .filter((op) => readBoolean(resolveReference(context.document, op).attributes.enabled, true) === isEnabled)
+      .map((op) => readOperation(context, op, agent));
+  const configured = read(true);
   const hasMonitorTimeouts = all.every(({ attributes }) => attributes.name !== 'monitor' || 'timeout' in attributes);
-  return [...configured, ...impliedOperations(context, agent, configured, hasMonitorTimeouts)];
-}
-
-/**
- * Adds the operation defaults except `on-fail`, which is handled separately because it also applies to recorded
- * operations that are not configured.
- */
-function mergeDefaults(into: Record<string, string>, defaults: readonly AttributeBlock[], rule: RuleContext): void {
-  const settings: Record<string, string> = {};
-  mergeBlocks(settings, defaults, rule);
-  addMissing(
-    into,
-    Object.entries(settings).filter(([name]) => name !== 'on-fail' && name !== 'on_fail'),
-  );
+  const operations = [...configured, ...impliedOperations(context, agent, configured, hasMonitorTimeouts)];
+  return { operations, disabledOperations: read(false) };
 }
 
 const ONE_OFF = ['monitor', 'start', 'stop', 'promote', 'demote', 'notify', 'migrate_to', 'migrate_from'];
 
-/** Returns entries for the unconfigured operations that have agent-specific or operation-specific defaults. */
+/** Returns entries for the unconfigured operations to which the defaults give more than the cluster's timeout. */
 function impliedOperations(
   { document: { clock }, operationDefaults }: ResourceContext,
   agent: ResourceAgent,
   configured: readonly OperationModel[],
   hasMonitorTimeouts: boolean,
 ): readonly OperationModel[] {
-  if (operationDefaults.every(({ condition }) => condition === null)) return [];
   const general: Record<string, string> = {};
   mergeBlocks(general, operationDefaults, clock);
+  const { onFail, startDelayMs } = readSettings(general);
+  const concernsAll = onFail !== undefined || startDelayMs !== undefined;
+  if (!concernsAll && operationDefaults.every(({ condition }) => condition === null)) return [];
   return ONE_OFF.flatMap((name) => {
     if (configured.some((each) => each.name === name && each.intervalMs === 0)) return [];
     // A probe takes the timeout that is written on a recurring monitor, but not the defaults for that monitor's interval.
     const followsMonitor = name === 'monitor' && configured.some((each) => each.name === name);
     if (followsMonitor && hasMonitorTimeouts) return [];
     const settings: Record<string, string> = {};
-    mergeDefaults(settings, operationDefaults, { ...clock, agent, operation: { name, intervalMs: 0 } });
-    const isGeneral = Object.entries(settings).every(([key, value]) => general[key] === value);
+    mergeBlocks(settings, operationDefaults, { ...clock, agent, operation: { name, intervalMs: 0 } });
+    const isGeneral = !concernsAll && Object.entries(settings).every(([key, value]) => general[key] === value);
     return isGeneral && !followsMonitor ? [] : [{ name, intervalMs: 0, ...readSettings(settings) }];
   });
 }
-
-/** Returns the `on-fail` defaults in order of precedence. Empty if none of them has a rule. */
-export function readConditionalOnFail(defaults: readonly AttributeBlock[]): readonly ConditionalOnFail[] {
-  const found = defaults.flatMap(({ values, condition }) => {
-    const { onFail } = readSettings(values);
-    return onFail === undefined ? [] : [{ onFail, condition }];
-  });
-  return found.some(({ condition }) => condition !== null) ? found : [];
-}
-
-/**
- * Operation settings that are read only from XML attributes of the `op` element. They are ignored in meta attributes
- * and operation defaults.
- */
-const OWN_SETTINGS = ['role', 'enabled'] as const;
 
 function readOperation(context: ResourceContext, written: XmlElement, agent: ResourceAgent): OperationModel {
   const { document } = context;
@@ -115,28 +93,24 @@ function readOperation(context: ResourceContext, written: XmlElement, agent: Res
   const settings: Record<string, string> = {};
   for (const [key, value] of Object.entries(element.attributes)) if (!OWN_ATTRIBUTES.has(key)) settings[key] = value;
   const rule = { ...document.clock, agent, operation: { name, intervalMs } };
-  const onFailInMeta = readSettings(settings).onFail === undefined;
   mergeBlocks(settings, attributeBlocks(document, [element], 'meta_attributes'), rule);
-  mergeDefaults(settings, context.operationDefaults, rule);
-  for (const own of OWN_SETTINGS) if (element.attributes[own] === undefined) delete settings[own];
+  mergeBlocks(settings, context.operationDefaults, rule);
+  // A role counts only as an attribute of the operation itself.
+  if (element.attributes.role === undefined) delete settings.role;
   const parameters: Record<string, string> = {};
   mergeBlocks(parameters, attributeBlocks(document, [element], 'instance_attributes'), rule);
-  const typed = readSettings(settings);
   return {
     ...(element.attributes.id === undefined ? {} : { id: element.attributes.id }),
     name,
     intervalMs,
-    ...typed,
-    ...(onFailInMeta && typed.onFail !== undefined ? { onFailInMeta } : {}),
+    ...readSettings(settings),
     ...(Object.keys(parameters).length > 0 ? { parameters } : {}),
   };
 }
 
 /** Converts the raw string settings of an operation to typed values. */
-export function readSettings(
-  settings: Readonly<Record<string, string>>,
-): Omit<OperationModel, 'name' | 'intervalMs' | 'id'> {
-  const policy = settings['on-fail'] ?? settings.on_fail;
+function readSettings(settings: Readonly<Record<string, string>>): Omit<OperationModel, 'name' | 'intervalMs' | 'id'> {
+  const policy = settings.on_fail ?? settings['on-fail'];
   const onFail = policy === 'restart-container' ? 'restart' : policy;
   const role = readRole(settings.role);
   // The origin may be a time of day without a date.
@@ -149,8 +123,6 @@ export function readSettings(
     ...(origin === null ? {} : { intervalOriginMs: origin }),
     ...(isOnFail(onFail) ? { onFail } : {}),
     ...(role === undefined ? {} : { role }),
-    ...(settings.enabled === undefined ? {} : { enabled: readBoolean(settings.enabled, true) }),
-    ...(settings.requires === undefined ? {} : { requires: settings.requires }),
     ...(Object.keys(meta).length > 0 ? { meta } : {}),
   };
 }

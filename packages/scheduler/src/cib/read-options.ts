@@ -13,8 +13,6 @@ const OLDER_NAMES: Readonly<Record<string, readonly string[]>> = {
   'fencing-watchdog-timeout': ['stonith-watchdog-timeout'],
   'no-quorum-policy': ['no_quorum_policy'],
   'symmetric-cluster': ['symmetric_cluster'],
-  'stop-removed-resources': ['stop-orphan-resources', 'stop_orphan_resources'],
-  'cancel-removed-actions': ['stop-orphan-actions', 'stop_orphan_actions'],
   'startup-fencing': ['startup_fencing'],
   'maintenance-mode': ['maintenance_mode'],
   'default-action-timeout': ['default_action_timeout'],
@@ -47,40 +45,27 @@ const HEALTH = ['none', 'migrate-on-red', 'only-green', 'progressive', 'custom']
 const oneOf = <Word extends string>(words: readonly Word[], text: string | undefined, fallback: Word): Word =>
   words.find((word) => word === text) ?? fallback;
 
-export function readOptions(written: Readonly<Record<string, string>>): ClusterOptions {
+/** `timeout` is that of the operation defaults. */
+export function readOptions(written: Readonly<Record<string, string>>, timeout?: string): ClusterOptions {
   const flag = (name: string, fallback: boolean): boolean => readBoolean(written[name], fallback);
-  const duration = (name: string, fallback: number): number =>
-    written[name] === undefined ? fallback : readInterval(written[name]);
   const health = (name: string, fallback: number): number => {
     const text = written[name];
     if (text === 'red') return -INFINITY;
     return text === undefined || text === 'yellow' || text === 'green' ? fallback : (parseScore(text) ?? fallback);
   };
-  const fencingEnabled = flag('fencing-enabled', DEFAULT_OPTIONS.fencingEnabled);
-  const fencingAction = written['fencing-action'];
   return {
-    ...DEFAULT_OPTIONS,
     noQuorumPolicy: oneOf(NO_QUORUM, written['no-quorum-policy'], 'stop'),
     symmetricCluster: flag('symmetric-cluster', true),
     maintenanceMode: flag('maintenance-mode', false),
-    fencingEnabled,
-    fencingAction: fencingAction === 'off' || fencingAction === 'poweroff' ? 'off' : 'reboot',
-    fencingTimeoutMs: duration('fencing-timeout', DEFAULT_OPTIONS.fencingTimeoutMs),
-    concurrentFencing: flag('concurrent-fencing', DEFAULT_OPTIONS.concurrentFencing),
-    startupFencing: flag('startup-fencing', true),
-    watchdogTimeoutMs: duration('fencing-watchdog-timeout', 0),
-    haveWatchdog: flag('have-watchdog', false),
-    priorityFencingDelayMs: duration('priority-fencing-delay', 0),
-    nodePendingTimeoutMs: duration('node-pending-timeout', 0),
+    fencingEnabled: flag('fencing-enabled', true),
     startFailureIsFatal: flag('start-failure-is-fatal', true),
-    stopRemovedResources: flag('stop-removed-resources', true),
-    cancelRemovedActions: flag('cancel-removed-actions', true),
     placementStrategy: oneOf(PLACEMENT, written['placement-strategy'], 'default'),
     nodeHealthStrategy: oneOf(HEALTH, written['node-health-strategy'], 'none'),
     nodeHealthBase: health('node-health-base', 0),
     nodeHealthGreen: health('node-health-green', 0),
     nodeHealthYellow: health('node-health-yellow', 0),
     nodeHealthRed: health('node-health-red', -INFINITY),
-    defaultOperationTimeoutMs: duration('default-action-timeout', DEFAULT_OPTIONS.defaultOperationTimeoutMs),
+    defaultOperationTimeoutMs:
+      readInterval(timeout ?? written['default-action-timeout']) || DEFAULT_OPTIONS.defaultOperationTimeoutMs,
   };
 }

@@ -53,15 +53,18 @@ export function readPrimitive(
   const utilization: Record<string, string> = {};
   const utilizationBlocks = sources.flatMap((source) => attributeBlocks(document, [source], 'utilization'));
   mergeBlocks(utilization, utilizationBlocks, { ...document.clock, agent });
+  const meta = readOwnMeta(context, sources, agent);
+  // A fence device cannot wait for the fencing that it is needed for.
+  if (agent.class === 'stonith' && meta.requires !== 'nothing') meta.requires = 'quorum';
   return {
     kind: 'primitive',
     id: requiredAttribute(element, 'id'),
     agent,
     parameters,
     ...(conditionalParameters.length > 0 ? { conditionalParameters } : {}),
-    ...ownSettings(context, readOwnMeta(context, sources, agent), inherited, agent),
+    ...ownSettings(context, meta, inherited, agent),
     ...readConditionalSettings(context, sources, agent),
-    operations: readOperations(context, element, template, agent),
+    ...readOperations(context, element, template, agent),
     utilization: Object.fromEntries(
       Object.entries(utilization).map(([name, value]) => [name, Number.parseInt(value, 10) || 0]),
     ),

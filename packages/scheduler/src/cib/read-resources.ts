@@ -81,14 +81,10 @@ function readGroup(
     (child) => readPrimitive(context, child, explicit, [element, ...containers]) ?? [],
   );
   if (members.length === 0) return null;
-  const ordering = {
-    ...(element.attributes.ordered === undefined ? {} : { ordered: element.attributes.ordered }),
-    ...(element.attributes.collocated === undefined ? {} : { collocated: element.attributes.collocated }),
-  };
   return {
     kind: 'group',
     id: requiredAttribute(element, 'id'),
-    ...ownSettings(context, { ...ordering, ...own }, inherited),
+    ...ownSettings(context, own, inherited),
     ...readConditionalSettings(context, [element]),
     members,
   };

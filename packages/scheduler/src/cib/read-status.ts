@@ -1,48 +1,26 @@
 /** Reads the status section of a CIB: operation history and fail counts. */
-import type { FailCount, OperationRecord, ParameterDigests, RecordStatus, ResourceHistory } from '../model/history.ts';
+import { OCF } from '../history/result-meaning.ts';
+import type { FailCount, OperationRecord, RecordStatus, ResourceHistory } from '../model/history.ts';
 import type { NodeModel } from '../model/node.ts';
 import { parseScore } from '../model/score.ts';
 import type { CibDocument } from './document.ts';
 import { childOf, childrenOf, type XmlElement } from './xml-tree.ts';
 
-const STATUS = new Map<string, RecordStatus>(
-  Object.entries({
-    '-1': 'pending',
-    '0': 'done',
-    '1': 'cancelled',
-    '2': 'timed-out',
-    '3': 'not-supported',
-    // Older versions give this status to every exit code but 0, so only the exit code says whether it is a failure.
-    '4': 'done',
-    '5': 'hard-error',
-    '6': 'fatal-error',
-    '7': 'not-installed',
-    '8': 'not-connected',
-    '9': 'invalid',
-    // Pacemaker's execution statuses "no fence device" and "no secrets" are hard errors: retrying on the same node
-    // cannot fix either.
-    '10': 'hard-error',
-    '11': 'hard-error',
-  }),
-);
+/** Older versions give the status 4 to every exit code but 0, so only the exit code says whether it is a failure. */
+const STATUS = new Map<string | undefined, RecordStatus>([
+  ['-1', 'pending'],
+  ['1', 'cancelled'],
+  ['2', 'timed-out'],
+  ['7', 'not-installed'],
+  ['8', 'error'],
+  ['9', 'error'],
+]);
 
-const words = (text: string | undefined): readonly string[] | undefined => text?.trim().split(/\s+/).filter(Boolean);
+/** The statuses with which another attempt on the node is futile. In Nyx, only an exit code says that. */
+const HARD_STATUSES: readonly unknown[] = ['3', '5', '6', '10', '11'];
 
 /** A mutable form of a type. History is by far the largest part of a CIB, so records are built in place for speed. */
 type Unfinished<Type> = { -readonly [Key in keyof Type]: Type[Key] };
-
-function readDigests({ attributes }: XmlElement): ParameterDigests {
-  // If a history record has no parameter digest, its parameters cannot be verified, so they count as changed.
-  const digests: Unfinished<ParameterDigests> = { all: attributes['op-digest'] ?? '' };
-  const { 'op-restart-digest': restart, 'op-secure-digest': secure } = attributes;
-  const restartParameters = words(attributes['op-force-restart']);
-  const secureParameters = words(attributes['op-secure-params']);
-  if (restart !== undefined) digests.restart = restart;
-  if (restartParameters !== undefined) digests.restartParameters = restartParameters;
-  if (secure !== undefined) digests.secure = secure;
-  if (secureParameters !== undefined) digests.secureParameters = secureParameters;
-  return digests;
-}
 
 /** A transition key has the form `ACTION:TRANSITION:EXPECTED-EXIT-CODE:UUID`. */
 const expectedExitCodeIn = (key = ''): number => Number(/^-?\d+:-?\d+:(-?\d+):/.exec(key)?.[1] ?? 0);
@@ -52,8 +30,7 @@ const seconds = (text: string | undefined): number | undefined => {
   return Number.isNaN(value) ? undefined : value * 1000;
 };
 
-function readRecord(element: XmlElement): OperationRecord {
-  const { attributes } = element;
+function readRecord({ attributes }: XmlElement, isSanitized: boolean): OperationRecord {
   const { migrate_source: migrateSource, migrate_target: migrateTarget } = attributes;
   const exitReason = attributes['exit-reason'];
   const expected = expectedExitCodeIn(attributes['transition-key'] ?? attributes['transition-magic']?.split(';')[1]);
@@ -64,13 +41,19 @@ function readRecord(element: XmlElement): OperationRecord {
     operation: attributes.operation === 'asyncmon' ? 'monitor' : (attributes.operation ?? ''),
     intervalMs: Number.parseInt(attributes.interval ?? '0', 10) || 0,
     callId: Number.parseInt(attributes['call-id'] ?? '-1', 10),
-    status: STATUS.get(attributes['op-status'] ?? '0') ?? 'done',
-    exitCode: Number.parseInt(attributes['rc-code'] ?? '0', 10) || 0,
+    status: STATUS.get(attributes['op-status']) ?? 'done',
+    exitCode: HARD_STATUSES.includes(attributes['op-status'])
+      ? OCF.notConfigured
+      : Number.parseInt(attributes['rc-code'] ?? '0', 10) || 0,
     expectedExitCode: expected,
   };
   if (exitReason !== undefined) record.exitReason = exitReason;
   if (lastChangeMs !== undefined) record.lastChangeMs = lastChangeMs;
-  record.digests = readDigests(element);
+  // Without a digest, the parameters of a successful operation cannot be verified, so they count as changed.
+  const { 'op-digest': all = record.exitCode === expected ? 'unknown' : undefined, 'op-secure-digest': secure } =
+    attributes;
+  // A sanitized CIB masks the private parameters, so their digest would show a change that never happened.
+  if (all !== undefined && !(isSanitized && secure !== undefined)) record.digests = { all };
   if (migrateSource !== undefined) record.migrateSource = migrateSource;
   if (migrateTarget !== undefined) record.migrateTarget = migrateTarget;
   return record;
@@ -87,6 +70,7 @@ function agentOf({ attributes }: XmlElement, known: ResourceHistory['agent']): R
 /** Returns the operation history of every resource on every known node, in document order. */
 export function readHistory(document: CibDocument, nodes: readonly NodeModel[]): readonly ResourceHistory[] {
   const history: ResourceHistory[] = [];
+  const isSanitized = [...document.byId.values()].some(({ attributes }) => attributes.value === '****');
   const agents = new Map<string, ResourceHistory['agent']>();
   const names = new Map(nodes.map((node) => [node.id, node.name]));
   for (const state of childrenOf(childOf(document.root, 'status'), 'node_state')) {
@@ -96,7 +80,7 @@ export function readHistory(document: CibDocument, nodes: readonly NodeModel[]):
       const { id: resource } = entry.attributes;
       if (resource === undefined) continue;
       const agent = agentOf(entry, agents.get(resource));
-      const operations = childrenOf(entry, 'lrm_rsc_op').map(readRecord);
+      const operations = childrenOf(entry, 'lrm_rsc_op').map((record) => readRecord(record, isSanitized));
       history.push(agent ? { node, resource, agent, operations } : { node, resource, operations });
       agents.set(resource, agent);
     }

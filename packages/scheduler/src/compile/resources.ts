@@ -3,9 +3,9 @@
 import { NyxError, t } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { PrimitiveModel, ResourceAgent, ResourceModel } from '../model/resource.ts';
-import { configuredTree, primitivesIn } from '../model/resource-tree.ts';
+import { primitivesIn } from '../model/resource-tree.ts';
 import { type Discovery, discoveryIn } from './discovery.ts';
-import { cloneSettings, inheritedSettings, isFenceDevice, type SettingsContext, slotSettings } from './settings.ts';
+import { cloneSettings, inheritedSettings, slotSettings } from './settings.ts';
 import type { CloneSettings, Slot } from './slot.ts';
 
 /** A top-level primitive, group or clone. */
@@ -23,11 +23,10 @@ const SLOTS_MAX = 100_000;
  * `NYX_SCHEDULER_INVALID_MODEL` if there would be too many slots.
  */
 export function compileResources(model: ClusterModel): readonly CompiledResource[] {
-  const context = { model, hasUnfencing: hasUnfencing(model) };
   const discovery = discoveryIn(model);
   let count = 0;
   return model.resources.map((definition) => {
-    const resource = compileResource(context, discovery, definition);
+    const resource = compileResource(model, discovery, definition);
     count += resource.members.length * (resource.clone?.instances ?? 1);
     if (count <= SLOTS_MAX) return resource;
     const message = t`the cluster has more than ${SLOTS_MAX} resources; "${definition.id}" exceeds that limit`;
@@ -35,24 +34,14 @@ export function compileResources(model: ClusterModel): readonly CompiledResource
   });
 }
 
-/** A CIB need not mark a device that unfences by its agent's metadata. A resource that requires unfencing then shows that it has one. */
-const hasUnfencing = ({ fenceDevices, resources }: ClusterModel): boolean =>
-  fenceDevices.some(({ provides }) => provides === 'unfencing') ||
-  resources.flatMap(configuredTree).some(concernsUnfencing);
-
-const concernsUnfencing = (resource: ResourceModel): boolean =>
-  resource.settings.requires === 'unfencing' ||
-  (resource.kind === 'primitive' && isFenceDevice(resource) && resource.otherMeta?.provides === 'unfencing');
-
-function compileResource(context: SettingsContext, discovery: Discovery, definition: ResourceModel): CompiledResource {
-  const { model } = context;
+function compileResource(model: ClusterModel, discovery: Discovery, definition: ResourceModel): CompiledResource {
   const clone = definition.kind === 'clone' ? cloneSettings(model, definition) : null;
   const content = definition.kind === 'clone' ? definition.child : definition;
   const group = content.kind === 'group' ? content : null;
   const members = primitivesIn(content).map((primitive): Slot => {
     const settings = inheritedSettings(model, [primitive, content, definition]);
     return {
-      ...slotSettings(context, primitive, settings, clone),
+      ...slotSettings(model, primitive, settings, clone),
       id: primitive.id,
       primitive,
       top: definition.id,
@@ -76,7 +65,6 @@ export const instanceSlot = (member: Slot, clone: CloneSettings, number: number)
 /** Returns the slot of a resource that only the history knows. It is never probed. */
 export function removedSlot(model: ClusterModel, id: string, agent: ResourceAgent): Slot {
   const primitive: PrimitiveModel = { kind: 'primitive', id, agent, parameters: {}, settings: {}, operations: [] };
-  const settings = { ...model.resourceDefaults, ...(!model.options.stopRemovedResources && { isManaged: false }) };
   return {
     id,
     primitive,
@@ -85,7 +73,7 @@ export function removedSlot(model: ClusterModel, id: string, agent: ResourceAgen
     instance: null,
     discoverableOn: new Set(),
     isRemoved: true,
-    ...slotSettings({ model, hasUnfencing: false }, primitive, settings, null),
+    ...slotSettings(model, primitive, model.resourceDefaults ?? {}, null),
     // It may have been a clone, so copies on several nodes are no reason to block it.
     multipleActive: 'stop-start',
   };

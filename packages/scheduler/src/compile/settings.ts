@@ -5,24 +5,26 @@ import type { ClusterModel } from '../model/cluster-model.ts';
 import type { CloneModel, PrimitiveModel, ResourceModel } from '../model/resource.ts';
 import { primitivesIn } from '../model/resource-tree.ts';
 import { INFINITY } from '../model/score.ts';
-import { type AllSettings, DEFAULT_SETTINGS, type Settings } from '../model/settings.ts';
+import { type AllSettings, DEFAULT_SETTINGS, inherit, type Settings } from '../model/settings.ts';
 import type { CloneSettings, Slot } from './slot.ts';
 
 /** Far above any real clone. It keeps a hostile CIB from exhausting the memory. */
 const INSTANCES_MAX = 1000;
 
 /** Returns what a resource sets or inherits. `lineage` is the resource and then its parents, and the nearest one wins. */
-export function inheritedSettings({ resourceDefaults }: ClusterModel, lineage: readonly ResourceModel[]): Settings {
-  // Interchangeable instances have no reason to trade nodes.
-  const ofClone = lineage.at(-1)?.kind === 'clone' ? { stickiness: 1 } : {};
-  return Object.assign(ofClone, resourceDefaults, ...lineage.map(({ settings }) => settings).reverse());
-}
+export const inheritedSettings = (
+  { resourceDefaults = {} }: ClusterModel,
+  lineage: readonly ResourceModel[],
+): Settings =>
+  inherit(
+    resourceDefaults,
+    lineage.map(({ settings }) => settings),
+  );
 
 export const withDefaults = (settings: Settings): AllSettings => ({ ...DEFAULT_SETTINGS, ...settings });
 
 /** A systemd unit or an init script cannot be told its instance number. */
-const takesParameters = (primitive: PrimitiveModel): boolean =>
-  primitive.agent.class === 'ocf' || isFenceDevice(primitive);
+const takesParameters = ({ agent }: PrimitiveModel): boolean => !['systemd', 'lsb', 'service'].includes(agent.class);
 
 /** Throws `NYX_SCHEDULER_INVALID_MODEL` if the clone has too many instances. */
 export function cloneSettings(model: ClusterModel, clone: CloneModel): CloneSettings {
@@ -52,34 +54,28 @@ export function cloneSettings(model: ClusterModel, clone: CloneModel): CloneSett
   };
 }
 
-/** The facts about the whole cluster that settings depend on. */
-export interface SettingsContext {
-  readonly model: ClusterModel;
-  readonly hasUnfencing: boolean;
-}
-
 type SlotSettings = Omit<Slot, 'id' | 'primitive' | 'top' | 'group' | 'instance' | 'discoverableOn' | 'isRemoved'>;
 
 /** `settings` includes the inherited ones. */
 export function slotSettings(
-  context: SettingsContext,
+  model: ClusterModel,
   primitive: PrimitiveModel,
   settings: Settings,
   clone: CloneSettings | null,
 ): SlotSettings {
   const all = withDefaults(settings);
   const { targetRole } = all;
-  const requires = requirementOf(context, primitive, all);
+  const requires = requirementOf(model, all);
   return {
     settings,
     requires,
-    ignoresLostNodes: context.model.options.fencingEnabled && (requires === 'quorum' || requires === 'nothing'),
-    control: controlOf(context.model, all),
+    ignoresLostNodes: model.options.fencingEnabled && (requires === 'quorum' || requires === 'nothing'),
+    control: controlOf(model, all),
     targetRole: targetRole === 'Stopped' || (targetRole === 'Unpromoted' && clone?.isPromotable) ? targetRole : null,
     priority: all.priority,
     stickiness: all.stickiness,
     isCritical: all.critical,
-    migrationThreshold: all.migrationThreshold === 0 ? Infinity : (all.migrationThreshold ?? INFINITY),
+    migrationThreshold: all.migrationThreshold ?? INFINITY,
     failureTimeoutMs: all.failureTimeoutMs ?? 0,
     multipleActive: all.multipleActive,
     allowsLiveMigration: clone === null && all.liveMigration,
@@ -89,18 +85,9 @@ export function slotSettings(
 
 export const NO_UTILIZATION: Slot['utilization'] = new Map();
 
-/** True for a fence device that a CIB configures as a resource. */
-export const isFenceDevice = ({ agent }: Pick<PrimitiveModel, 'agent'>): boolean => agent.class === 'stonith';
-
-function requirementOf(
-  { model, hasUnfencing }: SettingsContext,
-  primitive: PrimitiveModel,
-  { requires }: AllSettings,
-): Slot['requires'] {
-  if (requires === 'nothing' || requires === 'quorum') return requires;
-  // A fence device cannot wait for the fencing that it is needed for.
-  if (!model.options.fencingEnabled || isFenceDevice(primitive)) return 'quorum';
-  return requires ?? (hasUnfencing ? 'unfencing' : 'fencing');
+function requirementOf({ options, fenceDevices }: ClusterModel, { requires }: AllSettings): Slot['requires'] {
+  if (!options.fencingEnabled && requires !== 'nothing') return 'quorum';
+  return requires ?? (fenceDevices.some(({ provides }) => provides === 'unfencing') ? 'unfencing' : 'fencing');
 }
 
 function controlOf({ options, isObserved }: ClusterModel, { maintenance, isManaged }: AllSettings): Slot['control'] {

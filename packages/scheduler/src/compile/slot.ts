@@ -28,7 +28,7 @@ export interface Slot {
   /** A score. */
   readonly stickiness: number;
   readonly isCritical: boolean;
-  /** The fail count that bans the slot from a node. `Infinity` if no count does. */
+  /** The fail count that bans the slot from a node. */
   readonly migrationThreshold: number;
   /** 0 if failures never expire. */
   readonly failureTimeoutMs: number;

@@ -1,7 +1,7 @@
 /** Parses a `what-if` assumption such as `node nyx-primary down`. A {@link Predictor} applies it. */
 
 import { NyxError, nearestWord, t } from '@nyx/foundation';
-import type { ClusterModel } from '../model/cluster-model.ts';
+import type { ClusterModel, OverrideModel } from '../model/cluster-model.ts';
 import { configuredTree } from '../model/resource-tree.ts';
 import type { Injection } from '../simulate/injection.ts';
 import { findPrimitive, requireNode, requirePrimitive, unknownName } from '../simulate/model-names.ts';
@@ -21,6 +21,14 @@ export interface Assumptions {
   readonly edits: readonly AssumedEdit[];
   readonly events: readonly AssumedEvent[];
 }
+
+/** True if an assumed setting replaces the command that has overridden it. */
+export const isReplacedBy = (edits: readonly AssumedEdit[], { kind, node, resource }: OverrideModel): boolean =>
+  node === null &&
+  edits.some(
+    (edit) =>
+      edit.kind === 'setting' && edit.resource === resource && edit.name === (kind === 'stop' ? 'target-role' : kind),
+  );
 
 type Reading = readonly [assumption: AssumedEdit | AssumedEvent, sentence: string];
 

@@ -101,7 +101,7 @@ export function simulate(cluster: Predictor, request: SimulationInput): Simulati
   return {
     assumed: sentences,
     before: resourcesIn(assumed.model),
-    remarks: ineffectiveConstraints(new PlanIndex(assumed.model, first)).map(({ sentence }) => sentence),
+    remarks: [...new Set(ineffectiveConstraints(new PlanIndex(assumed.model, first)).map(({ sentence }) => sentence))],
     transitions: [round, ...later],
     settled: end?.settled ?? null,
     after: end && resourcesIn(end.model),

@@ -31,8 +31,6 @@ describe('what if', () => {
   it.each([
     ['node nyx-secondary lost', 'none none none'],
     ['res_ip failed on nyx-primary', 'none interrupted interrupted'],
-    ['set res_nginx target-role=Stopped', 'none none down'],
-    ['set cluster maintenance-mode=true, node nyx-primary lost', 'down down down'],
   ])('reports the impact on each member if %s', (assumptions, impacts) => {
     expect(whatIf(modelPredictor(running), assumptions.split(', ')).placements.map(({ impact }) => impact)).toEqual(
       impacts.split(' '),
@@ -40,7 +38,7 @@ describe('what if', () => {
   });
 
   it('lists fencing first', () => {
-    expect(whatIf(modelPredictor(running), ['node nyx-primary lost']).changes[0]).toBe('fence nyx-primary (reboot)');
+    expect(whatIf(modelPredictor(running), ['node nyx-primary lost']).changes[0]).toBe('fence nyx-primary (off)');
   });
 
   it('combines several assumptions', () => {
@@ -53,16 +51,11 @@ describe('what if', () => {
     ]);
   });
 
-  it('supports failures, moves, resource settings and cluster options', () => {
+  it('supports failures, moves and the loss of quorum', () => {
     expect(whatIf(modelPredictor(running), ['res_ip failed on nyx-primary']).changes).toContain(
       'recover res_ip on nyx-primary',
     );
     expect(whatIf(modelPredictor(running), ['move nyx-service to nyx-secondary']).differences).toHaveLength(1);
-    expect(whatIf(modelPredictor(running), ['set nyx-service target-role=Stopped']).differences[0]?.after).toBe(
-      'nowhere',
-    );
-    const optIn = ['set cluster symmetric-cluster=false', 'node nyx-primary standby'];
-    expect(whatIf(modelPredictor(running), optIn).differences[0]?.after).toBe('nowhere');
     expect(whatIf(modelPredictor(running), ['quorum lost']).differences[0]?.after).toBe('nowhere');
   });
 
@@ -70,18 +63,6 @@ describe('what if', () => {
     ['node nyx-primary standbye', '"standbye" is not a valid node state', 'Did you mean "standby"?'],
     ['node nyx-primry down', 'there is no node "nyx-primry"', 'Did you mean "nyx-primary"?'],
     ['move nyx-servce to nyx-primary', 'there is no resource "nyx-servce"', 'Did you mean "nyx-service"?'],
-    ['set cluster no-quorum-polcy=stop', 'there is no option "no-quorum-polcy"', 'Did you mean "no-quorum-policy"?'],
-    [
-      'set cluster no-quorum-policy=halt',
-      'invalid value "halt" for no-quorum-policy',
-      'Valid values: stop, freeze, ignore, demote.',
-    ],
-    ['set nyx-service priorty=1', 'there is no option "priorty"', 'Did you mean "priority"?'],
-    [
-      'set nyx-service stickiness=plenty',
-      'invalid value "plenty" for stickiness',
-      'Write the value as in a CIB, such as 100, INFINITY, true or 30s.',
-    ],
     ['remove constraint x', 'there is no constraint "x"', 'Use an existing name (none is configured).'],
     ['the moon falls', '"the moon falls" is not a valid assumption', `Use one of: ${ASSUMPTION_FORMS.join('; ')}.`],
   ])('rejects "%s" and suggests a fix', (text, message, remedy) => {

@@ -117,7 +117,7 @@ describe('why', () => {
   it('names the fencing action that a failover waits for', () => {
     const nodes = [{ ...member('nyx-primary', '1'), presence: 'lost' as const }, member('nyx-secondary', '2')];
     const { actions } = why(twoNodes({ nodes, history: serviceOn('nyx-primary') }), 'res_ip');
-    expect(actions[0]).toMatchObject({ kind: 'fence', action: 'fence_reboot@nyx-primary', waitsFor: [] });
+    expect(actions[0]).toMatchObject({ kind: 'fence', action: 'fence_off@nyx-primary', waitsFor: [] });
     expect(actions.find(({ kind }) => kind === 'start')?.waitsFor).toContain('start res_filesystem on nyx-secondary');
   });
 
@@ -135,7 +135,7 @@ describe('why', () => {
       quorate: false,
     });
     expect(reasons(why(model, 'web'))).toEqual([
-      'this partition has no quorum because nyx-primary is offline (no-quorum-policy is stop)',
+      'this partition has no quorum because nyx-primary is offline (without-quorum is stop)',
     ]);
   });
 

@@ -64,7 +64,7 @@ function explained(
     sentence,
     reasons: causesToReasons(causes),
     remarks: ineffectiveConstraints(lookup)
-      .filter(({ resources }) => resources.some((id) => members.some((member) => lookup.refersTo(id, member.resource))))
+      .filter((each) => members.some((member) => lookup.refersTo(each.resource, member.resource)))
       .map((ineffective) => ineffective.sentence),
     suggestion: remedyOf(causes),
     decidedByScore,

@@ -47,7 +47,6 @@ const OPERATIONS = new Map(
     migrate: () => t`migrate`,
     restart: () => t`restart`,
     recover: () => t`recover`,
-    reload: () => t`reload`,
     notify: () => t`notify`,
     cancel: () => t`cancel`,
     delete: () => t`delete`,
@@ -58,13 +57,11 @@ const OPERATIONS = new Map(
 export const operationWords = (operation: string): string => OPERATIONS.get(operation)?.() ?? operation;
 
 /** Names the origin of a score. */
-export function preferenceWords({ kind, resource, node, source, reason }: Preference): string {
+export function preferenceWords({ kind, resource, source, reason }: Preference): string {
   switch (kind) {
     case 'location':
     case 'colocation':
       return reason ? reasonWords(reason) : t`constraint ${source}`;
-    case 'node-score':
-      return t`the node score of ${node}`;
     case 'stickiness':
       return t`stickiness`;
     case 'health':
@@ -204,14 +201,9 @@ const PLAIN_REASONS: Readonly<Record<PlainReasonCode, () => string>> = {
   'quorum-freeze': () =>
     t`this partition has no quorum, so it keeps its running resources but starts no others (no-quorum-policy is freeze)`,
   'prerequisite-blocked': () => t`a prerequisite action is blocked`,
-  'join-timeout': () => t`the node's manager did not join in time`,
-  'manager-lost': () => t`the node's manager has stopped responding`,
   'node-lost': () => t`the node left without a graceful shutdown`,
-  'never-seen': () => t`node has not been seen since the cluster started`,
   unclean: () => t`node is unclean`,
-  'cannot-stop': () => t`a resource on the node cannot be stopped`,
   'fencing-requested': () => t`fencing was requested`,
-  'device-changed': () => t`a fence device has changed`,
   'failure-expired': () => t`the failure expired`,
   'changed-since-failure': () => t`its parameters have changed since the failure`,
   removed: () => t`it is no longer configured`,
@@ -239,8 +231,6 @@ export function reasonWords(reason: PlanReason): string {
       return t`${reason.resource} failed there`;
     case 'failure':
       return t`failure on ${reason.node}`;
-    case 'failed-stop':
-      return t`failed stop on ${reason.node}`;
     case 'operation-failed':
       return t`${operationWords(reason.task)} of ${reason.resource} failed on ${reason.node}`;
     case 'stopped-by-failure':

@@ -62,13 +62,9 @@ export function judgeResult(outcome: Outcome): ResultMeaning {
   return isProbe(outcome) && HEALTHY_STATES.includes(exitCode) ? 'found' : 'failed';
 }
 
-const HARD_STATUSES: readonly Outcome['status'][] = ['not-installed', 'not-supported', 'hard-error', 'fatal-error'];
-
 /** True if the result says that the agent cannot work on its node, so that another attempt there is futile. */
 export const isHardError = ({ status, exitCode }: Outcome): boolean =>
-  status === 'done'
-    ? exitCode >= OCF.invalidParameter && exitCode <= OCF.notConfigured
-    : HARD_STATUSES.includes(status);
+  status === 'done' ? exitCode >= OCF.invalidParameter && exitCode <= OCF.notConfigured : status === 'not-installed';
 
 /** A record without a call ID belongs to an operation that has not finished, so it is the latest. */
 const positionOf = ({ callId }: OperationRecord): number => (callId < 0 ? Number.MAX_SAFE_INTEGER : callId);

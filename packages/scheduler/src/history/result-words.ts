@@ -7,8 +7,6 @@ const STATUS_WORDS: Readonly<Record<string, () => string>> = {
   'timed-out': () => t`timed out`,
   cancelled: () => t`cancelled`,
   'not-installed': () => t`the agent is not installed`,
-  'not-supported': () => t`the agent does not support it`,
-  'not-connected': () => t`no connection`,
 };
 
 /**

@@ -8,10 +8,9 @@ import type { ConstraintsModel } from './constraint.ts';
 import type { FailCount, InFlightAction, ResourceHistory } from './history.ts';
 import type { NodeModel } from './node.ts';
 import type { ClusterOptions } from './options.ts';
-import type { ConditionalOnFail, ConditionalSettings, OperationModel, ResourceModel } from './resource.ts';
+import type { ConditionalSettings, ResourceModel } from './resource.ts';
 import type { Settings } from './settings.ts';
 
-/** A fence device that is not managed as a cluster resource. */
 export interface FenceDeviceModel {
   readonly id: string;
   readonly agent: string;
@@ -22,21 +21,6 @@ export interface FenceDeviceModel {
    * require unfencing.
    */
   readonly provides?: 'unfencing';
-}
-
-/** One level of a fencing topology: the devices to use for a target node. Levels are tried in order. */
-export interface FencingLevel {
-  readonly target: string;
-  readonly level: number;
-  readonly devices: readonly string[];
-}
-
-/** A constraint's reference to a resource that does not exist, because it is misspelled or was removed. */
-export interface UnknownReference {
-  readonly constraint: string;
-  readonly name: string;
-  /** The other resources that the constraint refers to. */
-  readonly others: readonly string[];
 }
 
 /** An override: a runtime request that applies on top of the configuration, with who made it, when and why. */
@@ -73,26 +57,16 @@ export interface ClusterModel {
   readonly clusterName?: string;
   /** The name of the designated controller (DC), which is shut down last. */
   readonly dc?: string;
-  /** The fence devices that are not resources. Those that are (`stonith:*` primitives) are listed in `resources`. */
   readonly fenceDevices: readonly FenceDeviceModel[];
-  readonly fencingLevels?: readonly FencingLevel[];
   /** The configured resources, in configuration order. IDs are unique across the whole resource tree. */
   readonly resources: readonly ResourceModel[];
   /** The settings that apply if neither a resource nor its parents set them. */
   readonly resourceDefaults?: Settings;
   readonly conditionalDefaults?: readonly ConditionalSettings[];
-  /** The default settings for operations. */
-  readonly operationDefaults?: Omit<Partial<OperationModel>, 'name' | 'intervalMs' | 'id'>;
-  /**
-   * The `on-fail` defaults, if they depend on the operation or agent. The first entry whose condition matches applies.
-   */
-  readonly conditionalOnFail?: readonly ConditionalOnFail[];
   readonly constraints: ConstraintsModel;
-  /** References in constraints to resources that do not exist. Used only for warnings, not for scheduling. */
-  readonly unknownReferences?: readonly UnknownReference[];
   /**
    * The active overrides. The model's settings and constraints already reflect them, so this list is used only to
-   * explain who requested what. Absent if the model does not come from a live Nyx cluster.
+   * explain who requested what.
    */
   readonly overrides?: readonly OverrideModel[];
   /**

@@ -2,35 +2,17 @@
 import type { ResourceAgent } from './resource.ts';
 
 /** The execution status of an operation, separate from its exit code. `pending` means that it has not finished. */
-export type RecordStatus =
-  | 'pending'
-  | 'done'
-  | 'cancelled'
-  | 'timed-out'
-  | 'not-supported'
-  | 'error'
-  | 'hard-error'
-  | 'fatal-error'
-  | 'not-installed'
-  | 'not-connected'
-  | 'invalid';
+export type RecordStatus = 'pending' | 'done' | 'cancelled' | 'timed-out' | 'error' | 'not-installed';
 
 /** The digests of the parameters that an operation ran with, copied from its action in the transition graph. */
 export interface ParameterDigests {
   readonly all?: string;
-  /** The digest of the parameters whose change requires a restart. Present if the agent supports reload. */
-  readonly restart?: string;
-  /** The names of the parameters whose change requires a restart. */
-  readonly restartParameters?: readonly string[];
-  /** The digest of all parameters except the private ones. */
-  readonly secure?: string;
-  readonly secureParameters?: readonly string[];
 }
 
 /** The latest execution of an operation with a given name and interval, for one resource on one node. */
 export interface OperationRecord {
   readonly id: string;
-  /** `start`, `stop`, `monitor`, `promote`, `demote`, `migrate_to`, `migrate_from`, `notify`, `reload`. */
+  /** `start`, `stop`, `monitor`, `promote`, `demote`, `migrate_to`, `migrate_from`, `notify`. */
   readonly operation: string;
   /** In milliseconds; 0 for a one-time operation. A `monitor` with interval 0 is a probe. */
   readonly intervalMs: number;
@@ -118,7 +100,6 @@ export interface InFlightAction {
     | 'notify'
     | 'migrateTo'
     | 'migrateFrom'
-    | 'reload'
     | 'cancel'
     | 'fence';
   readonly node: string;

@@ -10,14 +10,11 @@ import type { PlanReason } from './plan-reason.ts';
  * - `member`: the node is in the membership and its cluster manager has joined. It may run resources.
  * - `joining`: the node is in the membership but its cluster manager has not joined yet. It gets no resources or
  *   probes.
- * - `failed`: the node is in the membership but its cluster manager has died or was rejected. It must be fenced.
  * - `lost`: the node left without a graceful shutdown and has not been fenced since. Its resources count as running
  *   until it is fenced.
  * - `left`: the node shut down cleanly or was fenced, so it runs nothing. The caller should drop its history.
- * - `neverSeen`: the node is configured but has not been seen since the cluster started. Unless `startupFencing` is
- *   false, it must be fenced before any resource that requires fencing starts.
  */
-export type NodePresence = 'member' | 'joining' | 'failed' | 'lost' | 'left' | 'neverSeen';
+export type NodePresence = 'member' | 'joining' | 'lost' | 'left';
 
 export interface NodeModel {
   /** The node's unique ID. In Nyx this is the node number as a string; in Pacemaker it is the node's `id`. */
@@ -45,10 +42,6 @@ export interface NodeModel {
   readonly isUnfit?: boolean;
   /** If true, a failed stop on this node blocks the resource instead of causing fencing. Pacemaker has no equivalent. */
   readonly blocksOnFailedStop?: boolean;
-  /**
-   * When the node entered the membership, if its cluster manager has not joined yet. Used by `nodePendingTimeoutMs`.
-   */
-  readonly joiningSinceMs?: number;
   /** The permanent node attributes. The scheduler does not read `standby` and `maintenance` from here. */
   readonly attributes: Readonly<Record<string, string>>;
   /**
@@ -56,8 +49,6 @@ export interface NodeModel {
    * They override permanent attributes.
    */
   readonly transientAttributes: Readonly<Record<string, string>>;
-  /** A base score that is added to every resource's score for this node. Defaults to 0. */
-  readonly score?: number;
   /** The node's capacity. Ignored if `placementStrategy` is `default`. */
   readonly utilization?: Readonly<Record<string, number>>;
   /** When the node was last unfenced (`#node-unfenced`), as Unix time in seconds. Absent if it never was. */

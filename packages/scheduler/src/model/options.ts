@@ -12,20 +12,7 @@ export interface ClusterOptions {
   readonly maintenanceMode: boolean;
   /** Whether lost nodes are fenced. If false, a lost node is assumed to have shut down cleanly. */
   readonly fencingEnabled: boolean;
-  readonly fencingAction: 'reboot' | 'off';
-  readonly fencingTimeoutMs: number;
-  readonly concurrentFencing: boolean;
-  /** Whether nodes that have not been seen since the cluster started are fenced. */
-  readonly startupFencing: boolean;
-  /** The timeout for watchdog-based self-fencing, or 0 if it is not used. */
-  readonly watchdogTimeoutMs: number;
-  readonly haveWatchdog: boolean;
-  readonly priorityFencingDelayMs: number;
-  /** How long a node may stay `joining` before it is fenced. 0 means no limit. */
-  readonly nodePendingTimeoutMs: number;
   readonly startFailureIsFatal: boolean;
-  readonly stopRemovedResources: boolean;
-  readonly cancelRemovedActions: boolean;
   readonly placementStrategy: PlacementStrategy;
   readonly nodeHealthStrategy: NodeHealthStrategy;
   readonly nodeHealthBase: number;
@@ -41,17 +28,7 @@ export const DEFAULT_OPTIONS: ClusterOptions = {
   symmetricCluster: true,
   maintenanceMode: false,
   fencingEnabled: true,
-  fencingAction: 'reboot',
-  fencingTimeoutMs: 60_000,
-  concurrentFencing: true,
-  startupFencing: true,
-  watchdogTimeoutMs: 0,
-  haveWatchdog: false,
-  priorityFencingDelayMs: 0,
-  nodePendingTimeoutMs: 0,
   startFailureIsFatal: true,
-  stopRemovedResources: true,
-  cancelRemovedActions: true,
   placementStrategy: 'default',
   nodeHealthStrategy: 'none',
   nodeHealthBase: 0,

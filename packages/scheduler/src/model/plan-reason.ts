@@ -15,7 +15,7 @@ export type PlanReason =
         | 'launch-failure';
       readonly resource: string;
     }
-  | { readonly code: 'failure' | 'failed-stop' | 'unfit' | 'unfenced'; readonly node: string }
+  | { readonly code: 'failure' | 'unfit' | 'unfenced'; readonly node: string }
   /** Too few of the alternatives that an order constraint names can run. */
   | { readonly code: 'too-few'; readonly constraint: string }
   | { readonly code: 'clients-reach'; readonly resource: string; readonly node: string }
@@ -32,14 +32,9 @@ export type PlainReasonCode =
   | 'no-quorum'
   | 'quorum-freeze'
   | 'prerequisite-blocked'
-  | 'join-timeout'
-  | 'manager-lost'
   | 'node-lost'
-  | 'never-seen'
   | 'unclean'
-  | 'cannot-stop'
   | 'fencing-requested'
-  | 'device-changed'
   | 'failure-expired'
   | 'changed-since-failure'
   | 'removed'

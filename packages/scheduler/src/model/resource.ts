@@ -27,17 +27,9 @@ export interface OperationModel {
   readonly intervalOriginMs?: number;
   readonly onFail?: OnFail;
   /**
-   * True if `on-fail` was set in the operation's meta attributes instead of on the operation itself. A demote normally
-   * inherits a monitor's `on-fail`, but not in this case.
-   */
-  readonly onFailInMeta?: boolean;
-  /**
    * The role in which a recurring monitor runs. By default it runs wherever the resource is active and not promoted.
    */
   readonly role?: Role;
-  /** Set to false to disable a recurring operation. */
-  readonly enabled?: boolean;
-  readonly requires?: string;
   /** Additional meta attributes of the operation, which are passed to the agent. */
   readonly meta?: MetaAttributes;
   /** Parameters that apply only to this operation, such as `OCF_CHECK_LEVEL`. */
@@ -59,19 +51,11 @@ export interface ConditionalSettings {
   readonly condition: import('./rule.ts').Condition;
 }
 
-/**
- * An `on-fail` default for the operations that match the condition, or for all operations if the condition is `null`.
- */
-export interface ConditionalOnFail {
-  readonly onFail: OnFail;
-  readonly condition: import('./rule.ts').Condition | null;
-}
-
 /** What each kind of resource sets itself, without what it inherits. */
 interface OwnSettings {
   readonly settings: Settings;
   readonly conditionalSettings?: readonly ConditionalSettings[];
-  /** The meta attributes of a CIB that are no settings, such as `provides`. */
+  /** The meta attributes of a CIB that are no settings, such as `provides`. Only the import reads them. */
   readonly otherMeta?: MetaAttributes;
 }
 
@@ -83,6 +67,8 @@ export interface PrimitiveModel extends OwnSettings {
   /** Parameters that depend on the node or the time. They override `parameters`. */
   readonly conditionalParameters?: readonly ConditionalParameters[];
   readonly operations: readonly OperationModel[];
+  /** Only the import reads these. */
+  readonly disabledOperations?: readonly OperationModel[];
   readonly utilization?: Readonly<Record<string, number>>;
 }
 

@@ -2,25 +2,30 @@
 
 /** What a primitive inherits from its group, its clone and the defaults. */
 export interface ResourceSettings {
+  /** If not all resources can run, those with a higher priority are placed first. They also start first. */
   readonly priority: number;
-  /** A score. */
+  /** How strongly the resource prefers to stay on its current node, as a score. */
   readonly stickiness: number;
-  /** `null` if only a fatal failure bans the resource. In a CIB, 0 says that none does. */
+  /** The number of failures on a node after which the resource moves away. `null` if only a fatal failure bans it. */
   readonly migrationThreshold: number | null;
-  /** `null` if failures never expire. */
+  /** How long after the last failure the fail count expires. `null` means never. */
   readonly failureTimeoutMs: number | null;
+  /** `Unpromoted` keeps a promotable resource running without promoting it. */
   readonly targetRole: 'Started' | 'Unpromoted' | 'Stopped';
+  /** If false, the resource is monitored but never started or stopped. */
   readonly isManaged: boolean;
+  /** If true, the resource is not started, stopped or monitored. */
   readonly maintenance: boolean;
+  /** If false, a failing resource stops instead of making the resources that it is colocated with move. */
   readonly critical: boolean;
-  /** `null` for the most that the cluster's fence devices can do. */
+  /** The precondition for a start. `null` for the most that the cluster's fence devices can do. */
   readonly requires: 'nothing' | 'quorum' | 'fencing' | 'unfencing' | null;
+  /** The recovery policy if the resource is found active on more nodes than allowed. */
   readonly multipleActive: 'stop-start' | 'stop-unexpected' | 'stop-only' | 'block';
+  /** If true, the resource moves without stopping, using its agent's `migrate_to` and `migrate_from`. */
   readonly liveMigration: boolean;
-  /** Only passed on to the node that runs the agent. */
+  /** If false, the agent's script runs even if Nyx has a built-in implementation of the agent. */
   readonly builtIn: boolean;
-  /** Only a CIB sets it. */
-  readonly toleratesBadHealth: boolean;
 }
 
 /** What a clone sets, or inherits from the defaults. */
@@ -45,8 +50,8 @@ export type AllSettings = ResourceSettings & CloneOptions;
 /** The settings that one resource, or the defaults, set. */
 export type Settings = Partial<AllSettings>;
 
-/** The values that apply if nothing sets them. They are those of a CIB: a Nyx configuration has defaults of its own. */
-export const DEFAULT_SETTINGS: AllSettings = {
+/** The values that apply if nothing sets them, as in a CIB. The defaults of a Nyx configuration change some. */
+export const RESOURCE_DEFAULTS: ResourceSettings = {
   priority: 0,
   stickiness: 0,
   migrationThreshold: null,
@@ -59,7 +64,10 @@ export const DEFAULT_SETTINGS: AllSettings = {
   multipleActive: 'stop-start',
   liveMigration: false,
   builtIn: true,
-  toleratesBadHealth: false,
+};
+
+export const DEFAULT_SETTINGS: AllSettings = {
+  ...RESOURCE_DEFAULTS,
   instances: null,
   perNode: 1,
   minimum: 0,
@@ -72,3 +80,7 @@ export const DEFAULT_SETTINGS: AllSettings = {
   promotedPerNode: 1,
   hasPromotionScores: true,
 };
+
+/** Returns what a resource sets or inherits. `lineage` has its own settings and then those of its parents. The nearest wins. */
+export const inherit = <Values extends object>(defaults: Values, lineage: readonly Partial<Values>[]): Values =>
+  Object.assign({}, defaults, ...lineage.toReversed());

@@ -33,7 +33,7 @@ export function failureEffects(
     if (!node) continue;
     bans.push(...here.flatMap((report) => bansOfAllNodes(slot, report)));
     const reason = whyObsolete(model, node, slot, here);
-    if (reason === null || reason.code === 'failure-expired') bans.push(...bansOfNode(model, slot, name, here));
+    if (reason === null || reason.code === 'failure-expired') bans.push(...bansOfNode(slot, name, here));
     // Fencing clears the failures of a node anyway. Those of an unmanaged resource stay for its operator.
     const canClear =
       node.contact === 'online' && node.fencing === null && !node.isInMaintenance && slot.control === 'managed';
@@ -90,7 +90,7 @@ const bansOfAllNodes = ({ primitive }: Slot, { failures }: Report): readonly Fai
       reason: { code: 'stopped-by-failure', resource: primitive.id, task: record.operation },
     }));
 
-function bansOfNode(model: ClusterModel, slot: Slot, node: string, here: readonly Report[]): readonly FailureBan[] {
+function bansOfNode(slot: Slot, node: string, here: readonly Report[]): readonly FailureBan[] {
   const bans: FailureBan[] = [];
   const hard = here
     .flatMap(({ failures }) => failures)
@@ -100,7 +100,7 @@ function bansOfNode(model: ClusterModel, slot: Slot, node: string, here: readonl
   const isReplica = slot.instance?.clone.isPromotable === true;
   const counts = here
     .flatMap(({ failCounts, haveCountsExpired }) => (haveCountsExpired ? [] : failCounts))
-    .filter((count) => isReplica || configuredOnFail(model, slot.primitive, count) !== 'ignore');
+    .filter((count) => isReplica || configuredOnFail(slot.primitive, count) !== 'ignore');
   const total = counts.reduce((sum, { count }) => addScores(sum, count), 0);
   if (total >= slot.migrationThreshold && !counts.every(({ isWaived }) => isWaived))
     bans.push({ node, role: null, cause: 'threshold', reason: { code: 'failure', node } });

@@ -76,8 +76,6 @@ const OPERATIONS: ReadonlyMap<string, Findings> = new Map([
   ['demote', findings('started', 'undemoted', 'nothing', 'nothing')],
   ['migrate_to', findings('active', 'active', 'active', 'nothing')],
   ['migrate_from', findings('started', 'active', 'nothing', 'outdated')],
-  ['reload', findings('nothing', 'active', 'nothing', 'nothing')],
-  ['reload-agent', findings('nothing', 'active', 'nothing', 'nothing')],
 ]);
 
 /** The findings of a monitor that has not failed, by its exit code. Only a probe or a demotion disproves a promotion. */

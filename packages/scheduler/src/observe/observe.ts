@@ -2,7 +2,6 @@
 
 import { type CompiledModel, compile } from '../compile/compile.ts';
 import type { CompiledConstraints } from '../compile/constraints.ts';
-import { isFenceDevice } from '../compile/settings.ts';
 import type { Slot } from '../compile/slot.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import { compareNames } from '../model/names.ts';
@@ -10,7 +9,7 @@ import { parseScore } from '../model/score.ts';
 import { type FailureEffects, failureEffects, multipleActiveBans } from './bans.ts';
 import { isActive, isFoundOff } from './instance-state.ts';
 import { type LocatedCluster, type LocatedSlot, locate } from './locate.ts';
-import { joinDeadlineMs, type NodeFindings, observeNode } from './nodes.ts';
+import { type NodeFindings, observeNode } from './nodes.ts';
 import type { NodeRecords, Observation, ObservedSlot } from './observation.ts';
 import { recordsOf } from './records.ts';
 import { isKnown, type Report } from './reports.ts';
@@ -31,7 +30,7 @@ export function observe(compiled: CompiledModel): ObservedCluster {
   const { model } = located;
   const nodes = observeNodes(located);
   // Such a cluster could not recover from a lost node or a failed stop.
-  const lacksFencing = model.options.fencingEnabled && !hasFenceDevice(located);
+  const lacksFencing = model.options.fencingEnabled && model.fenceDevices.length === 0;
   const commons = new Map<readonly Report[], CommonFacts>();
   const slots = new Map<string, ObservedSlot>();
   for (const each of located.slots) {
@@ -59,13 +58,6 @@ export function observe(compiled: CompiledModel): ObservedCluster {
   };
 }
 
-/** A device that a CIB has removed can fence until it has stopped. */
-const hasFenceDevice = ({ model, slots }: LocatedCluster): boolean =>
-  model.fenceDevices.length > 0 ||
-  model.options.haveWatchdog ||
-  slots.some(({ slot }) => isFenceDevice(slot.primitive)) ||
-  model.history.some(({ agent, operations }) => agent && operations.length > 0 && isFenceDevice({ agent }));
-
 /** Returns the names of the nodes that must be fenced, or that are lost in a cluster without fencing. */
 export function uncleanNodes(model: ClusterModel): readonly string[] {
   const nodes = observeNodes(locate(compile(model)));
@@ -91,7 +83,7 @@ function observeNodes(located: LocatedCluster): Observation['nodes'] {
   }
   // Fencing only serves the recovery of managed resources. One that only its node's maintenance mode holds still counts.
   const isUseful = slots.some(({ slot }) => slot.control === 'managed');
-  const canFence = model.options.fencingEnabled && hasFenceDevice(located) && isUseful;
+  const canFence = model.options.fencingEnabled && model.fenceDevices.length > 0 && isUseful;
   return new Map(
     model.nodes
       .toSorted((left, right) => compareNames(left.name, right.name))
@@ -169,7 +161,7 @@ function nextChange(
   { model, validUntilMs }: CompiledModel,
   reportsOfSlots: Iterable<readonly Report[]>,
 ): number | null {
-  const moments = [validUntilMs ?? Infinity, ...model.nodes.map((node) => joinDeadlineMs(model, node))];
+  const moments = [validUntilMs ?? Infinity];
   for (const reports of reportsOfSlots)
     for (const { expiresAtMs } of reports) if (expiresAtMs < Infinity) moments.push(expiresAtMs);
   const first = moments.reduce(

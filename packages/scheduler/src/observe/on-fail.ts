@@ -5,28 +5,25 @@ import type { OperationRecord } from '../model/history.ts';
 import type { NodeModel } from '../model/node.ts';
 import type { OnFail } from '../model/on-fail.ts';
 import type { OperationModel, PrimitiveModel } from '../model/resource.ts';
-import { defaultOnFail } from '../settings/operations.ts';
 
 type OperationName = Pick<OperationRecord, 'operation' | 'intervalMs'>;
 
-/** Returns the `on-fail` that the configuration gives the operation. A disabled monitor keeps it for its recorded failure. */
+/** Returns the `on-fail` that the configuration gives the operation. */
 export function configuredOnFail(
-  model: ClusterModel,
-  { operations, agent }: PrimitiveModel,
+  { operations }: PrimitiveModel,
   { operation, intervalMs = 0 }: Partial<OperationName>,
 ): OnFail | undefined {
   if (operation === undefined) return undefined;
   const own = operations.find((each) => each.name === operation && each.intervalMs === intervalMs);
   const inherited = operation === 'demote' ? operations.find(lendsPolicyToDemotion)?.onFail : undefined;
-  const onFail = own?.onFail ?? inherited ?? defaultOnFail(model, agent, operation, intervalMs);
+  const onFail = own?.onFail ?? inherited;
   return onFail === 'demote' && !isRecoverableByDemotion(own) ? undefined : onFail;
 }
 
 const isMonitorOfPromoted = ({ name, role, intervalMs }: OperationModel): boolean =>
   name === 'monitor' && role === 'Promoted' && intervalMs > 0;
 
-const lendsPolicyToDemotion = (each: OperationModel): boolean =>
-  isMonitorOfPromoted(each) && each.onFail !== undefined && each.enabled !== false && !each.onFailInMeta;
+const lendsPolicyToDemotion = (each: OperationModel): boolean => isMonitorOfPromoted(each) && each.onFail !== undefined;
 
 const isRecoverableByDemotion = (operation: OperationModel | undefined): boolean =>
   operation !== undefined && (operation.name === 'promote' || isMonitorOfPromoted(operation));
@@ -38,7 +35,7 @@ export function effectiveOnFail(
   primitive: PrimitiveModel,
   failed: OperationName,
 ): OnFail {
-  const configured = configuredOnFail(model, primitive, failed);
+  const configured = configuredOnFail(primitive, failed);
   const { fencingEnabled } = model.options;
   if (failed.operation !== 'stop')
     return configured === 'fence' && !fencingEnabled ? 'stop' : (configured ?? 'restart');

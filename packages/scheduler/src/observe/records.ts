@@ -5,7 +5,7 @@ import { isKeptFailure } from '../history/record-result.ts';
 import { isProbe } from '../history/result-meaning.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { OperationRecord } from '../model/history.ts';
-import { changeSince } from '../settings/digests.ts';
+import { hasOtherParameters } from '../settings/digests.ts';
 import { isActive, type Result } from './instance-state.ts';
 import type { NodeRecords, ObservedNode } from './observation.ts';
 import { hasOtherAgent, type Report } from './reports.ts';
@@ -56,7 +56,7 @@ function definitionOf(
 ): NodeRecords['definition'] {
   const runs = life.map(({ record }) => record).filter(({ status, digests }) => status !== 'pending' || digests);
   const promotion = runs.findLast(({ operation }) => operation === 'promote');
-  if (promotion && changeSince(model, primitive, attributes, promotion) !== 'none') return promotion;
+  if (promotion && hasOtherParameters(model, primitive, attributes, promotion)) return promotion;
   const digests = history?.startDigests;
   const start = runs.find(isStart) ?? (digests && { operation: 'start', intervalMs: 0, digests });
   return start ?? promotion ?? runs.findLast(isProbe) ?? null;

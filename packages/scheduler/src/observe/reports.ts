@@ -105,9 +105,9 @@ const expiryOf = ({ failureTimeoutMs }: Slot, atMs = 0): number =>
   failureTimeoutMs > 0 && atMs > 0 ? atMs + failureTimeoutMs + 1 : Infinity;
 
 /** The fail counts on a node expire together, with the latest. `on-fail: block` waits for an operator, not for a timeout. */
-function expiryOfCounts(model: ClusterModel, slot: Slot, counts: readonly FailCount[]): number {
+function expiryOfCounts(slot: Slot, counts: readonly FailCount[]): number {
   if (counts.length === 0) return 0;
-  const isHeld = (count: FailCount): boolean => configuredOnFail(model, slot.primitive, count) === 'block';
+  const isHeld = (count: FailCount): boolean => configuredOnFail(slot.primitive, count) === 'block';
   const latestMs = counts.reduce((latest, { lastFailureMs }) => Math.max(latest, lastFailureMs), 0);
   return counts.some(isHeld) ? Infinity : expiryOf(slot, latestMs);
 }
@@ -149,7 +149,7 @@ export function readReport(model: ClusterModel, slot: Slot, entry: Entry): Repor
       isMerelyStopped: true,
     };
   }
-  const countsExpireAtMs = expiryOfCounts(model, slot, failCounts);
+  const countsExpireAtMs = expiryOfCounts(slot, failCounts);
   let expiresAtMs = countsExpireAtMs > model.nowMs ? countsExpireAtMs : Infinity;
   const resultOf = (record: OperationRecord, predatesProbe: boolean): Result => {
     if (!isFailure(record)) return { record, failure: null };

@@ -201,9 +201,7 @@ function* retryTests(comparison: Comparison): Generator<Test> {
 const isStrong = (preference: Preference): boolean => preference.score >= INFINITY || isMove(preference);
 
 const isMustPrefer = (preference: Preference): boolean =>
-  (preference.kind === 'location' || preference.kind === 'node-score') &&
-  preference.score >= INFINITY &&
-  !isMove(preference);
+  preference.kind === 'location' && preference.score >= INFINITY && !isMove(preference);
 
 /** Tests for each affected placeable, primaries first, whether it gets a node with such a preference. */
 function* preferenceTests(

@@ -9,7 +9,6 @@ import type { PlacementNode } from './placeable.ts';
 
 /** A node with what it means for every resource. */
 export interface RatedNode extends PlacementNode {
-  readonly score: number;
   /** A score. `-INFINITY` bans the node. */
   readonly health: number;
   readonly fabricFencedReason: string | null;
@@ -19,11 +18,11 @@ export interface RatedNode extends PlacementNode {
 export function nodesOf({ nodes, options }: ClusterModel, observation: Observation): readonly RatedNode[] {
   return nodes
     .toSorted((left, right) => compareNames(left.name, right.name))
-    .map(({ name, score = 0, utilization = {}, fabricFencedReason = null }, index) => {
+    .map(({ name, utilization = {}, fabricFencedReason = null }, index) => {
       const { isAvailable = false, attributes = new Map<string, string>() } = observation.nodes.get(name) ?? {};
       const capacity = new Map(Object.entries(utilization));
       const health = healthOf(options, attributes);
-      return { name, index, isAvailable, attributes, capacity, score, health, fabricFencedReason };
+      return { name, index, isAvailable, attributes, capacity, health, fabricFencedReason };
     });
 }
 

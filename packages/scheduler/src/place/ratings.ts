@@ -84,8 +84,6 @@ const fixedRating = ({ id, activeOn }: Member, node: RatedNode): Rating =>
 const isKeptFrom = (node: PlacementNode, { activeOn, isJustStopped }: Member, blocked: Member): boolean =>
   !isJustStopped && !activeOn.includes(node) && activeOn.some((each) => blocked.activeOn.includes(each));
 
-const toleratesBadHealth = ({ settings }: Slot): boolean => settings.toleratesBadHealth === true;
-
 function bansOf(
   { model: { options }, exclusive }: Facts,
   { slot, observed }: SlotMember,
@@ -105,7 +103,7 @@ function bansOf(
   if (limited !== undefined && !locations.some(({ constraint }) => constraint.discovery === 'exclusive')) {
     bans.push({ kind: 'discovery', source: limited });
   }
-  if (node.health <= -INFINITY && !toleratesBadHealth(slot)) {
+  if (node.health <= -INFINITY) {
     bans.push({ kind: 'health', source: options.nodeHealthStrategy });
   }
   if (node.fabricFencedReason !== null && slot.requires === 'unfencing') {
@@ -141,9 +139,6 @@ function preferencesOf(
       score: node.health,
     });
   }
-  if (isFirst && node.score !== 0) {
-    preferences.push({ kind: 'node-score', resource, node: node.name, source: node.name, score: node.score });
-  }
   return preferences;
 }
 
@@ -159,12 +154,9 @@ function withNegativeTotals(members: readonly SlotMember[], ratings: readonly Ra
   const ofGroup = Math.max(0, sumOf(ratings[0]?.preferences.filter(isOfGroup) ?? []));
   const result = [...ratings];
   let ofLater = 0;
-  for (const [index, { slot }] of [...members.entries()].reverse()) {
+  for (const index of [...members.keys()].reverse()) {
     const { bans, preferences } = ratings[index] ?? NEUTRAL;
-    const counted = preferences.filter(
-      ({ kind, score }) => kind !== 'health' || score > 0 || !toleratesBadHealth(slot),
-    );
-    const own = sumOf(counted) + ofLater;
+    const own = sumOf(preferences) + ofLater;
     const total = index === 0 ? own : own + ofGroup;
     if (total < 0) result[index] = { bans: [...bans, { kind: 'negative-total', source: String(total) }], preferences };
     ofLater = Math.max(0, own);

@@ -72,12 +72,12 @@ export interface Ban {
 
 /** A score for or against a node. */
 export interface Preference {
-  readonly kind: 'location' | 'stickiness' | 'colocation' | 'promotion' | 'health' | 'node-score';
+  readonly kind: 'location' | 'stickiness' | 'colocation' | 'promotion' | 'health';
   /** The resource that has the preference, without an instance number. */
   readonly resource: string;
   /** The node that it is for. A resource that follows the compared one can be on another node than that one. */
   readonly node: string;
-  /** A constraint's ID, the health strategy, or the node of a `node-score`. Otherwise the resource. */
+  /** A constraint's ID or the health strategy. Otherwise the resource. */
   readonly source: string;
   /** Present if the source is not a setting that an operator would recognize. */
   readonly reason?: PlanReason;

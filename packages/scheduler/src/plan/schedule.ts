@@ -42,7 +42,7 @@ export interface GraphAction {
   readonly id: string;
   readonly kind: ActionKind;
   /**
-   * The agent action: `start`, `stop`, `monitor`, `promote`, `demote`, `notify`, `migrate_to`, `reload-agent`, ... For
+   * The agent action: `start`, `stop`, `monitor`, `promote`, `demote`, `notify`, `migrate_to`, ... For
    * `fence` it is `reboot`, `off` or `on`.
    */
   readonly operation: string;
@@ -108,7 +108,6 @@ export type SummaryVerb =
   | 'Migrate'
   | 'Restart'
   | 'Recover'
-  | 'Reload'
   | 'Promote'
   | 'Demote'
   | 'Re-promote'

@@ -4,7 +4,7 @@ import type { Slot } from '../compile/slot.ts';
 import type { ActionKind, GraphAction, GraphEdge, TransitionGraph } from '../plan/schedule.ts';
 import { digestsFor, parametersOn } from '../settings/digests.ts';
 import { metaAttributes } from '../settings/meta-attributes.ts';
-import { settingsOf } from '../settings/operations.ts';
+import { findOperation } from '../settings/operations.ts';
 import type { Situation } from './situation.ts';
 import { entryOf, recordedName } from './slot-state.ts';
 import { isInFlight, type Step } from './step.ts';
@@ -15,7 +15,6 @@ const OPERATIONS: Readonly<Partial<Record<ActionKind, string>>> = {
   probe: 'monitor',
   migrateTo: 'migrate_to',
   migrateFrom: 'migrate_from',
-  reload: 'reload-agent',
   clearFailCount: 'clear_failcount',
   deleteHistory: 'delete',
   shutdown: 'do_shutdown',
@@ -23,7 +22,7 @@ const OPERATIONS: Readonly<Partial<Record<ActionKind, string>>> = {
 };
 
 /** The results of these actions show which parameters a copy runs with. */
-const DIGESTED: readonly ActionKind[] = ['probe', 'start', 'monitor', 'promote', 'migrateFrom', 'reload'];
+const DIGESTED: readonly ActionKind[] = ['probe', 'start', 'monitor', 'promote', 'migrateFrom'];
 
 /** The graph also gets the steps that only the waits name: barriers, and the probes that joining nodes owe. */
 export function graphOf(situation: Situation, listed: readonly Step[], waits: readonly Wait[]): TransitionGraph {
@@ -66,7 +65,7 @@ function actionOf(situation: Situation, step: Step, index: number): GraphAction 
     recordedAs: settings?.recordedAs ?? null,
     node,
     intervalMs,
-    timeoutMs: settings?.timeoutMs ?? (kind === 'fence' ? options.fencingTimeoutMs : options.defaultOperationTimeoutMs),
+    timeoutMs: settings?.timeoutMs ?? options.defaultOperationTimeoutMs,
     expectedExitCode: step.expectedExitCode ?? 0,
     notify: step.notify ?? null,
     migrateSource: step.migration?.source ?? null,
@@ -96,12 +95,11 @@ function settingsFor(
 ): Pick<GraphAction, 'recordedAs' | 'timeoutMs' | 'parameters' | 'meta' | 'digests'> {
   const { primitive } = slot;
   const { attributes } = entryOf(observation.nodes, node);
-  const own = settingsOf(primitive, operation, intervalMs);
-  const timeoutMs = own?.timeoutMs ?? model.operationDefaults?.timeoutMs;
+  const own = findOperation(primitive, operation, intervalMs);
 
   return {
     recordedAs: recordedName(observation, slot, node),
-    timeoutMs: timeoutMs ?? model.options.defaultOperationTimeoutMs,
+    timeoutMs: own?.timeoutMs ?? model.options.defaultOperationTimeoutMs,
     parameters: { ...parametersOn(model, primitive, attributes), ...own?.parameters },
     meta: own?.meta ? { ...metaAttributes(slot.settings), ...own.meta } : metaAttributes(slot.settings),
     digests: DIGESTED.includes(kind) ? digestsFor(model, primitive, attributes, operation, intervalMs) : null,

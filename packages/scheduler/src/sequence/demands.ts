@@ -8,9 +8,9 @@ import type { Slot } from '../compile/slot.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { PlanReason } from '../model/plan-reason.ts';
 import type { ObservedNode } from '../observe/observation.ts';
-import { changeSince, type ParameterChange } from '../settings/digests.ts';
+import { hasOtherParameters } from '../settings/digests.ts';
 import type { Situation } from './situation.ts';
-import { entryOf, isLost, type ReachedCopy, type SlotState } from './slot-state.ts';
+import { entryOf, type ReachedCopy, type SlotState } from './slot-state.ts';
 
 /** The operation that takes a copy out of a role. */
 export type Deactivation = 'stop' | 'demote';
@@ -21,13 +21,13 @@ export interface Demand {
    * - `blocked`: the operation cannot run, even if it is due.
    */
   readonly type: 'due' | 'blocked';
-  readonly operation: Activation | Deactivation | 'reload' | 'migrate';
+  readonly operation: Activation | Deactivation | 'migrate';
   /** The node of the copy that is concerned. `null` for an activation or a migration, which are blocked on every node. */
   readonly node: string | null;
   readonly reason: PlanReason | null;
 }
 
-export const due = (operation: Deactivation | 'reload', node: string, reason: PlanReason | null = null): Demand => ({
+export const due = (operation: Deactivation, node: string, reason: PlanReason | null = null): Demand => ({
   type: 'due',
   operation,
   node,
@@ -93,23 +93,17 @@ function ofCopy(state: SlotState, copy: ReachedCopy): readonly Demand[] {
   return demands;
 }
 
-/** A copy whose agent or parameters have changed is restarted, unless its agent can reload them. */
-function ofDefinition(situation: Situation, state: SlotState, { node, reach }: ReachedCopy): readonly Demand[] {
-  if (reach !== 'agent' || state.slot.isRemoved) return [];
-  const change = state.records.get(node)?.hasOtherAgent ? 'restart' : parameterChange(situation, state, node);
-  if (change === 'none') return [];
-  return change === 'reload' ? [due('reload', node)] : [due('stop', node, { code: 'parameters-changed' })];
-}
-
-function parameterChange(
+/** A copy whose agent or parameters have changed is restarted. */
+function ofDefinition(
   { model, observation }: Situation,
   { slot, records }: SlotState,
-  node: string,
-): ParameterChange {
-  const definition = records.get(node)?.definition;
-  if (!definition) return 'none';
-  const change = changeSince(model, slot.primitive, entryOf(observation.nodes, node).attributes, definition);
-  return change === 'reload' && definition.digests?.restart === undefined ? 'restart' : change;
+  { node, reach }: ReachedCopy,
+): readonly Demand[] {
+  if (reach !== 'agent' || slot.isRemoved) return [];
+  const { hasOtherAgent, definition } = records.get(node) ?? {};
+  const { attributes } = entryOf(observation.nodes, node);
+  const hasChanged = hasOtherAgent || (definition && hasOtherParameters(model, slot.primitive, attributes, definition));
+  return hasChanged ? [due('stop', node, { code: 'parameters-changed' })] : [];
 }
 
 export const requiresFencing = ({ requires }: Slot): boolean => requires === 'fencing' || requires === 'unfencing';
@@ -118,18 +112,18 @@ export const requiresFencing = ({ requires }: Slot): boolean => requires === 'fe
  * True if the slot comes up only after the fencing of the node. Even a slot that requires no fencing waits for a node that
  * is not lost, unless it is known to be stopped there.
  */
-export function awaitsFencing(model: ClusterModel, { slot, copies, knownOn }: SlotState, node: ObservedNode): boolean {
+export function awaitsFencing({ slot, copies, knownOn }: SlotState, node: ObservedNode): boolean {
   if (requiresFencing(slot)) return true;
   const isOpen = slot.discoverableOn.has(node.name) && !knownOn.has(node.name);
-  return !isLost(model, node) && (isOpen || copies.some((copy) => copy.node === node.name));
+  return node.contact !== 'absent' && (isOpen || copies.some((copy) => copy.node === node.name));
 }
 
-function preconditions({ model, observation }: Situation, state: SlotState): readonly Demand[] {
+function preconditions({ observation }: Situation, state: SlotState): readonly Demand[] {
   const blockBoth = (reason: PlanReason | null) => [block('start', reason), block('promote', reason)];
   if (state.isBlocked) return blockBoth(null);
 
   for (const node of observation.nodes.values())
-    if (node.fencing?.isPossible === false && awaitsFencing(model, state, node))
+    if (node.fencing?.isPossible === false && awaitsFencing(state, node))
       return blockBoth({ code: 'unfenced', node: node.name });
   return [];
 }

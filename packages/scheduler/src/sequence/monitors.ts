@@ -2,11 +2,10 @@
 
 import type { Slot } from '../compile/slot.ts';
 import { OCF } from '../history/result-meaning.ts';
-import type { ClusterModel } from '../model/cluster-model.ts';
 import type { OperationRecord } from '../model/history.ts';
 import type { OperationModel, Role } from '../model/resource.ts';
 import type { ObservedNode } from '../observe/observation.ts';
-import { changeSince } from '../settings/digests.ts';
+import { hasOtherParameters } from '../settings/digests.ts';
 import type { Situation } from './situation.ts';
 import type { SlotPlan } from './slot-plan.ts';
 import { isInService, sharedName } from './slot-state.ts';
@@ -41,8 +40,6 @@ const EXIT_CODES: Readonly<Record<Role, number>> = {
   Promoted: OCF.promoted,
 };
 
-const isRecurring = ({ intervalMs, enabled }: OperationModel): boolean => intervalMs > 0 && enabled !== false;
-
 /** A monitor without a role, or with `Started`, runs wherever the slot is active and not promoted. */
 const appliesTo = ({ role: own = 'Started' }: OperationModel, role: Role): boolean =>
   own === role || (own === 'Started' && role === 'Unpromoted');
@@ -53,7 +50,7 @@ function wantedMonitors(slot: Slot, role: Role, node: ObservedNode): readonly Op
   // A stopped instance of an anonymous clone has no identity that a monitor could watch.
   const isWatched = slot.discoverableOn.has(node.name) && !node.isShuttingDown && sharedName(slot) === slot.id;
   if (role === 'Stopped' && !isWatched) return [];
-  return slot.primitive.operations.filter((operation) => isRecurring(operation) && appliesTo(operation, role));
+  return slot.primitive.operations.filter((operation) => operation.intervalMs > 0 && appliesTo(operation, role));
 }
 
 /** Starts the monitors that the final role needs, and cancels the others. `instances` share one entry in the node's history. */
@@ -75,7 +72,7 @@ function monitorsOn({ model }: Situation, instances: readonly SlotPlan[], node: 
   const changes: SlotStep[] = [];
   for (const plan of instances) changes.push(...onNode(plan.changes, name), ...onNode(plan.migration, name));
   const isCurrent = (record: OperationRecord): boolean =>
-    changes.length === 0 && changeSince(model, slot.primitive, attributes, record) === 'none';
+    changes.length === 0 && !hasOtherParameters(model, slot.primitive, attributes, record);
   const isRunning = (monitor: OperationModel): boolean =>
     onNode(ofKind(inFlight, 'monitor'), name).some(({ intervalMs }) => intervalMs === monitor.intervalMs) ||
     running.some((record) => isOf(record, monitor) && isCurrent(record));
@@ -86,7 +83,7 @@ function monitorsOn({ model }: Situation, instances: readonly SlotPlan[], node: 
     });
   if (!monitored || ofKind(changes, 'stop').length > 0) return starts;
   const cancels = running
-    .filter((record) => !wanted.some((monitor) => isOf(record, monitor)) && mayCancel(model, slot, record))
+    .filter((record) => !wanted.some((monitor) => isOf(record, monitor)) && mayCancel(slot, record))
     .map(({ operation, intervalMs }) => ({ ...planned('cancel', monitored.state.slot, name), operation, intervalMs }));
   return [...cancels, ...starts];
 }
@@ -94,9 +91,6 @@ function monitorsOn({ model }: Situation, instances: readonly SlotPlan[], node: 
 const isOf = (record: OperationRecord, { name, intervalMs }: OperationModel): boolean =>
   record.operation === name && record.intervalMs === intervalMs;
 
-function mayCancel({ options }: ClusterModel, { control, primitive }: Slot, record: OperationRecord): boolean {
-  // The cancellation would remove the only evidence that an unmanaged slot has stopped.
-  if (control !== 'managed' && record.exitCode === OCF.notRunning && record.expectedExitCode !== OCF.notRunning)
-    return false;
-  return options.cancelRemovedActions || primitive.operations.some((operation) => isOf(record, operation));
-}
+/** The cancellation would remove the only evidence that an unmanaged slot has stopped. */
+const mayCancel = ({ control }: Slot, { exitCode, expectedExitCode }: OperationRecord): boolean =>
+  control === 'managed' || exitCode !== OCF.notRunning || expectedExitCode === OCF.notRunning;

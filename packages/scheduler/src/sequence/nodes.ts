@@ -1,8 +1,5 @@
 /** The steps of nodes, and what waits for them: fencing, unfencing and shutdown. Also the waits for free capacity. */
 
-import { neighbors } from '../compile/pairs.ts';
-import { isFenceDevice } from '../compile/settings.ts';
-import type { Slot } from '../compile/slot.ts';
 import type { PlanReason } from '../model/plan-reason.ts';
 import type { ObservedNode } from '../observe/observation.ts';
 import { awaitsFencing } from './demands.ts';
@@ -26,11 +23,7 @@ export function nodeSteps(ordering: Ordering): readonly Step[] {
   const [own, others] = [fencings.filter(isOfDc), fencings.filter((step) => !isOfDc(step))];
   waits.add('precedence', [...others, ...shutdowns], own);
   waits.add('precedence', [...fencings, ...shutdowns], shutdowns.filter(isOfDc));
-  if (!model.options.concurrentFencing)
-    for (const [first, then] of neighbors(others)) waits.add('precedence', [first], [then]);
-  const concerned = ordering.slots.some(needsUnfencing)
-    ? plans.filter(({ state: { slot } }) => needsUnfencing(slot) || isFenceDevice(slot.primitive))
-    : [];
+  const concerned = plans.filter(({ state }) => state.slot.requires === 'unfencing');
   return [...fencings, ...nodes.flatMap((node) => unfencingOf(ordering, concerned, node)), ...shutdowns];
 }
 
@@ -45,7 +38,7 @@ function fenceStep({ model }: Ordering, node: string, operation: string, reason:
 }
 
 const fencingOf = (ordering: Ordering, { name, fencing }: ObservedNode): readonly Step[] =>
-  fenceStep(ordering, name, ordering.model.options.fencingAction, fencing?.isPossible ? fencing.reason : null);
+  fenceStep(ordering, name, 'off', fencing?.isPossible ? fencing.reason : null);
 
 /**
  * A slot that requires fencing comes up only when every node is fenced that must be. A fencing also comes before the
@@ -53,7 +46,7 @@ const fencingOf = (ordering: Ordering, { name, fencing }: ObservedNode): readonl
  * a demotion.
  */
 function orderAfterFencing(
-  { model, observation, waits }: Ordering,
+  { observation, waits }: Ordering,
   plans: readonly SlotPlan[],
   fencings: readonly Step[],
 ): void {
@@ -62,11 +55,7 @@ function orderAfterFencing(
     const node = entryOf(observation.nodes, fencing.node ?? '');
     // The node has returned while its fence agent is still running.
     if (node.fencing === null) continue;
-    waits.add(
-      'safety',
-      [fencing],
-      plans.filter(({ state }) => awaitsFencing(model, state, node)).flatMap(activationsOf),
-    );
+    waits.add('safety', [fencing], plans.filter(({ state }) => awaitsFencing(state, node)).flatMap(activationsOf));
   }
   for (const members of Map.groupBy(plans, ({ state: { slot } }) => slot.instance?.clone ?? slot).values()) {
     const copies = members.flatMap(({ state }) => state.copies).filter(({ reach }) => reach === 'fencing');
@@ -81,27 +70,19 @@ function orderAfterFencing(
   }
 }
 
-/** A CIB has its fence devices among the resources. They work only on a node that is unfenced, if any slot needs that. */
-const needsUnfencing = (slot: Slot): boolean =>
-  slot.requires === 'unfencing' ||
-  (isFenceDevice(slot.primitive) && [slot.primitive.otherMeta?.provides, slot.settings.requires].includes('unfencing'));
-
-/**
- * A node that has never been unfenced is unfenced if it probes or runs a slot that needs that. It is unfenced again if
- * the parameters of the device have changed. Neither stops anything (decision 0036).
- */
+/** A node that has never been unfenced is unfenced if it probes or runs a slot that needs that. That stops nothing (decision 0036). */
 function unfencingOf(ordering: Ordering, concerned: readonly SlotPlan[], node: ObservedNode): readonly Step[] {
   const { name } = node;
   const waitingOf = (plan: SlotPlan): readonly SlotStep[] =>
     [...plan.state.probes, ...activationsOf(plan)].filter((step) => placeOf(step) === name);
-  const present = concerned.filter((plan) => waitingOf(plan).length + onNode(plan.outcome, name).length > 0);
-  const reasonOf = ({ state: { slot }, changes }: SlotPlan): PlanReason | null => {
-    if (!nodeModelOf(ordering.model, name)?.unfencedAt) return { code: 'needs-unfencing', resource: slot.id };
-    const isChanged = onNode(changes, name).some(({ reason }) => reason?.code === 'parameters-changed');
-    return isFenceDevice(slot.primitive) && isChanged ? { code: 'device-changed' } : null;
-  };
-  const reason = isInService(node) ? present.map(reasonOf).find(Boolean) : null;
-  const steps = fenceStep(ordering, name, 'on', reason ?? null);
+  const isDue = isInService(node) && !nodeModelOf(ordering.model, name)?.unfencedAt;
+  const first = isDue && concerned.find((plan) => waitingOf(plan).length + onNode(plan.outcome, name).length > 0);
+  const steps = fenceStep(
+    ordering,
+    name,
+    'on',
+    first ? { code: 'needs-unfencing', resource: first.state.slot.id } : null,
+  );
   if (steps.length > 0) ordering.waits.add('safety', steps, concerned.flatMap(waitingOf));
   return steps;
 }

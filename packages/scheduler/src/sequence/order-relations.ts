@@ -79,11 +79,7 @@ function orderDependency(context: Context, dependency: Dependency): void {
     waits.add('precedence', ofAll(first), starting);
     // The prerequisite may go down on the source, but only after the migration.
     waits.add('dependency', ofKind(awaited, first, 'probe'), migrating);
-    waits.add(
-      'precedence',
-      [...ofKind(migrations, 'migrateFrom'), ...prerequisites.flatMap(({ reloads }) => reloads)],
-      steps,
-    );
+    waits.add('precedence', ofKind(migrations, 'migrateFrom'), steps);
   }
   if (!isSymmetric) return;
 

@@ -9,8 +9,8 @@ import { entryOf } from './slot-state.ts';
 import { isInFlight, isPlanned, ofKind, onNode, ROLE_CHANGES, type SlotStep } from './step.ts';
 import type { Waits } from './waits.ts';
 
-export const stepsOf = ({ changes, migration, reloads }: SlotPlan): readonly SlotStep[] =>
-  migration.length + reloads.length === 0 ? changes : [...changes, ...migration, ...reloads];
+export const stepsOf = ({ changes, migration }: SlotPlan): readonly SlotStep[] =>
+  migration.length === 0 ? changes : [...changes, ...migration];
 
 /** The steps that make a slot active, or promoted, on a node. A live migration counts from its first half. */
 export const activationsOf = (plan: SlotPlan): readonly SlotStep[] =>
@@ -18,7 +18,7 @@ export const activationsOf = (plan: SlotPlan): readonly SlotStep[] =>
 
 /** `others` are the slot's monitors, cancellations and history cleanups. */
 export function orderSlot(waits: Waits, plan: SlotPlan, others: readonly SlotStep[]): void {
-  const { changes, migration, reloads, state } = plan;
+  const { changes, migration, state } = plan;
   const steps = stepsOf(plan);
   if (steps.length + others.length === 0) return;
   const activations = activationsOf(plan);
@@ -26,11 +26,11 @@ export function orderSlot(waits: Waits, plan: SlotPlan, others: readonly SlotSte
 
   // The slot goes down everywhere before it comes up anywhere.
   waits.add('safety', [...deactivations, ...migration], ofKind(changes, 'start', 'promote'));
-  waits.add('safety', [...ofKind(changes, 'start'), ...reloads], ofKind(changes, 'promote'));
+  waits.add('safety', ofKind(changes, 'start'), ofKind(changes, 'promote'));
   for (const [first, then] of neighbors(migration)) waits.add('safety', [first], [then]);
   // It comes up only when all probes have shown where it is, and no operation is in flight.
   const begun = steps.filter(isInFlight);
-  waits.add('safety', [...state.probes, ...begun], [...activations, ...reloads]);
+  waits.add('safety', [...state.probes, ...begun], activations);
 
   for (const [node, own] of Map.groupBy([...steps, ...others], (step) => step.node)) {
     const here = onNode(steps, node);

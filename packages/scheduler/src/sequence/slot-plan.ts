@@ -16,7 +16,6 @@ export interface SlotPlan {
   readonly changes: readonly SlotStep[];
   /** The steps of a live migration that are left, in order. They are no changes, because the slot stays up. */
   readonly migration: readonly SlotStep[];
-  readonly reloads: readonly SlotStep[];
   /** The changes that are due but cannot happen, each with the reason. They are not part of the graph. */
   readonly blocked: readonly SlotStep[];
   /** Where the slot is active when the steps have succeeded. */
@@ -36,7 +35,7 @@ export function planSlot(state: SlotState, demands: readonly Demand[]): SlotPlan
     control === 'managed'
       ? (byMigration(state, demands) ?? byChanges(state, demands))
       : { outcome: copies.filter(({ reach }) => reach !== 'fencing' && reach !== 'gone').map(unchanged) };
-  const { changes = [], migration = [], reloads = [], blocked = [], outcome }: OwnSteps = own;
+  const { changes = [], migration = [], blocked = [], outcome }: OwnSteps = own;
   const moving = union(cleanupOf(state), union(ofKind(inFlight, 'migrateTo', 'migrateFrom'), migration));
   const changing = union(ofKind(inFlight, ...ROLE_CHANGES), changes);
   return {
@@ -44,7 +43,6 @@ export function planSlot(state: SlotState, demands: readonly Demand[]): SlotPlan
     demands,
     changes: moving.length === 0 ? changing : changing.filter((step) => !moving.includes(step)),
     migration: moving,
-    reloads: union(ofKind(inFlight, 'reload'), reloads),
     blocked,
     outcome,
   };
@@ -85,9 +83,8 @@ function byMigration(state: SlotState, demands: readonly Demand[]): OwnSteps | n
     demand.type === 'due' &&
     (demand.reason?.code === 'parameters-changed' ||
       onNode(copies, demand.node).some(({ ending }) => ending === 'stop'));
-  const objects = (demand: Demand): boolean => demand.operation !== 'reload' && !fits(demand);
   const isStarting = ofKind(inFlight, 'start').length > 0 || copies.some(({ pending }) => pending.includes('start'));
-  if (demands.some(objects) || isStarting) return null;
+  if (!demands.every(fits) || isStarting) return null;
   const ends = { source, target: target.node };
   const half = (kind: ActionKind, node: string): SlotStep => {
     const step = stepOf(state, kind, node);
@@ -164,7 +161,6 @@ function byChanges(state: SlotState, demands: readonly Demand[]): OwnSteps {
   const { node } = target;
   const elsewhere = left.filter((each) => each.node !== node);
   let [here] = onNode(left, node);
-  const reloads = here && findDemand(demands, 'due', 'reload', node) ? [stepOf(state, 'reload', node)] : [];
   // A restart has the reason of its stop.
   const reason = onNode(changes, node).at(-1)?.reason ?? null;
   const activate = (operation: Activation, isObstructed: boolean, role: ActiveRole): void => {
@@ -181,5 +177,5 @@ function byChanges(state: SlotState, demands: readonly Demand[]): OwnSteps {
     activate('start', elsewhere.length > 0, target.role === 'Started' ? 'Started' : 'Unpromoted');
   if (here && (here.role !== 'Promoted' || isUnconfirmed('promote')) && target.role === 'Promoted')
     activate('promote', !here.isHealthy || elsewhere.length > 0, 'Promoted');
-  return { changes, reloads, blocked, outcome: here ? [...elsewhere, here] : elsewhere };
+  return { changes, blocked, outcome: here ? [...elsewhere, here] : elsewhere };
 }

@@ -44,18 +44,13 @@ export interface ReachedCopy extends Copy {
   readonly ending: 'stop' | 'demote' | null;
 }
 
-function reachOf({ model, observation }: Situation, slot: Slot, copy: Copy): ReachedCopy['reach'] {
-  const node = entryOf(observation.nodes, copy.node);
-  const { contact, fencing } = node;
-  if (isLost(model, node) && (fencing === null || slot.ignoresLostNodes)) return 'gone';
+function reachOf({ observation }: Situation, slot: Slot, copy: Copy): ReachedCopy['reach'] {
+  const { contact, fencing } = entryOf(observation.nodes, copy.node);
+  if (contact === 'absent' && (fencing === null || slot.ignoresLostNodes)) return 'gone';
   if (fencing === null) return contact === 'online' ? 'agent' : 'joining';
   if (fencing.isPossible) return 'fencing';
   return contact === 'online' && !copy.hasFailedStop ? 'agent' : 'unfenceable';
 }
-
-/** A member whose manager has died is absent, but not lost: its resources are certainly still running. */
-export const isLost = (model: ClusterModel, { name, contact }: ObservedNode): boolean =>
-  contact === 'absent' && nodeModelOf(model, name)?.presence !== 'failed';
 
 export const nodeModelOf = ({ nodes }: ClusterModel, node: string) => nodes.find(({ name }) => name === node);
 

@@ -33,10 +33,10 @@ export function summaryOf(nodeSteps: readonly Step[], plans: Iterable<SlotPlan>)
 type Place = { readonly node: string | null; readonly role: string };
 
 function entriesOf(plan: SlotPlan): readonly SummaryEntry[] {
-  const { state, changes, migration, reloads, blocked, outcome } = plan;
+  const { state, changes, migration, blocked, outcome } = plan;
   const { slot, target } = state;
   if (state.control !== 'managed' || state.isBlocked) return [];
-  if (changes.length + migration.length + reloads.length + blocked.length === 0) return [];
+  if (changes.length + migration.length + blocked.length === 0) return [];
   // A copy whose demotion has failed is not demoted again.
   const copies = state.copies.map(
     (copy): ReachedCopy => (copy.hasFailedDemotion ? { ...copy, role: 'Unpromoted' } : copy),
@@ -86,12 +86,10 @@ function entriesOf(plan: SlotPlan): readonly SummaryEntry[] {
   const [from] = onNode(copies, target.node);
   if (!from) return [];
   const [demotion, promotion] = [stepOn('demote', from.node), stepOn('promote', from.node)];
-  const reloaded = reloads.map((step) => entry('Reload', step, from, from));
   const demoted = { ...from, role: 'Unpromoted' };
-  if (demotion && promotion && !blocked.includes(promotion))
-    return [...reloaded, entry('Re-promote', promotion, from, from)];
-  if (demotion) return [...reloaded, entry('Demote', demotion, from, demoted)];
-  return promotion ? [...reloaded, entry('Promote', promotion, demoted, { ...from, role: 'Promoted' })] : reloaded;
+  if (demotion && promotion && !blocked.includes(promotion)) return [entry('Re-promote', promotion, from, from)];
+  if (demotion) return [entry('Demote', demotion, from, demoted)];
+  return promotion ? [entry('Promote', promotion, demoted, { ...from, role: 'Promoted' })] : [];
 }
 
 const restartVerb = (stopping: readonly ReachedCopy[], { node }: ReachedCopy, start: SlotStep): SummaryVerb =>

@@ -7,8 +7,6 @@ import type { PrimitiveModel } from '../model/resource.ts';
 import { holds } from '../rules/evaluate.ts';
 import { findOperation } from './operations.ts';
 
-export type ParameterChange = 'none' | 'restart' | 'reload';
-
 type NodeAttributes = ReadonlyMap<string, string>;
 
 const ESCAPES: Readonly<Record<string, string>> = {
@@ -80,10 +78,8 @@ function operationParameters(
   const operation = findOperation(primitive, name, intervalMs);
   const parameters = Object.assign(parametersOn(model, primitive, attributes), operation?.parameters);
   for (const key of Object.keys(parameters)) if (isLeftOut(key)) delete parameters[key];
-  if (intervalMs > 0) {
-    const timeout = operation?.timeoutMs ?? model.operationDefaults?.timeoutMs;
-    parameters.CRM_meta_timeout = String(timeout ?? model.options.defaultOperationTimeoutMs);
-  }
+  if (intervalMs > 0)
+    parameters.CRM_meta_timeout = String(operation?.timeoutMs ?? model.options.defaultOperationTimeoutMs);
   return parameters;
 }
 
@@ -101,52 +97,14 @@ export function digestsFor(
   return { all: digestOf(operationParameters(model, primitive, attributes, name, intervalMs)) };
 }
 
-/** True if any parameter, including private ones, has changed since the recorded operation. */
+/** True if any parameter has changed since the recorded operation. */
 export function hasOtherParameters(
   model: ClusterModel,
   primitive: PrimitiveModel,
   attributes: NodeAttributes,
-  record: OperationRecord,
+  record: Pick<OperationRecord, 'operation' | 'intervalMs' | 'digests'>,
 ): boolean {
   const recorded = record.digests?.all;
   if (!recorded) return false;
   return digestOf(operationParameters(model, primitive, attributes, record.operation, record.intervalMs)) !== recorded;
-}
-
-/** Returns whether the parameter changes since the recorded operation require a restart, a reload or nothing. */
-export function changeSince(
-  model: ClusterModel,
-  primitive: PrimitiveModel,
-  attributes: NodeAttributes,
-  record: Pick<OperationRecord, 'operation' | 'intervalMs' | 'digests'>,
-): ParameterChange {
-  const recorded = record.digests;
-  if (recorded?.all === undefined) return 'none';
-  const parameters = operationParameters(model, primitive, attributes, record.operation, record.intervalMs);
-  if (digestOf(parameters) === recorded.all || onlyPrivateChanged(parameters, recorded)) return 'none';
-  const own = findOperation(primitive, record.operation, record.intervalMs)?.parameters;
-  // A reload cannot apply parameters that are set on the operation itself, so a change to such a one-time operation
-  // needs a restart.
-  if (own && record.intervalMs === 0) return 'restart';
-  if (recorded.restart !== undefined && restartChanged(parameters, recorded)) return 'restart';
-  return 'reload';
-}
-
-function restartChanged(parameters: Readonly<Record<string, string>>, recorded: ParameterDigests): boolean {
-  // If the record has no list of non-reloadable parameters, a change to any parameter forces a restart.
-  const listed = recorded.restartParameters;
-  const forcing = Object.entries(parameters).filter(([key]) => listed === undefined || listed.includes(key));
-  return digestOf(Object.fromEntries(forcing)) !== recorded.restart;
-}
-
-/** True if only private parameters differ. Their values may be masked in a sanitized CIB. */
-function onlyPrivateChanged(parameters: Readonly<Record<string, string>>, recorded: ParameterDigests): boolean {
-  if (recorded.secure === undefined) return false;
-  const listed = recorded.secureParameters ?? [];
-  // Exclude the `pcmk_...` parameters, which belong to the fencer and not to the agent.
-  const isPublic = ([key]: [string, string]): boolean => !listed.includes(key) && !key.startsWith('pcmk_');
-  const rest = Object.fromEntries(Object.entries(parameters).filter(isPublic));
-  if (digestOf(rest) === recorded.secure) return true;
-  const { CRM_meta_timeout: _, ...withoutTimeout } = rest;
-  return digestOf(withoutTimeout) === recorded.secure;
 }

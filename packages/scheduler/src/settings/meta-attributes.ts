@@ -37,7 +37,7 @@ const oneOf = <const Value>(values: Readonly<Record<string, Value>>) => ({
 const threshold: Form<number | null> = {
   read(text) {
     const value = parseScore(text);
-    return value === null ? undefined : value < INFINITY ? Math.max(0, value) : null;
+    return value === null ? undefined : value > 0 && value < INFINITY ? value : null;
   },
   write: (value) => String(value ?? 'INFINITY'),
 };
@@ -79,7 +79,6 @@ const ATTRIBUTES: { readonly [Name in SettingName]: readonly [attribute: string,
   multipleActive: ['multiple-active', recovery],
   liveMigration: ['allow-migrate', flag],
   builtIn: ['built-in', flag],
-  toleratesBadHealth: ['allow-unhealthy-nodes', flag],
   instances: ['clone-max', count],
   perNode: ['clone-node-max', count],
   minimum: ['clone-min', count],
@@ -100,16 +99,12 @@ export const attributeOf = (name: SettingName): string => ATTRIBUTES[name][0];
 /** The setting of each meta attribute that has one. */
 export const SETTING_NAMES: ReadonlyMap<string, SettingName> = new Map(NAMES.map((name) => [attributeOf(name), name]));
 
-/** Returns the value of a setting for the text of its meta attribute, or `undefined` if the text is invalid. */
-export const readSetting = <Name extends SettingName>(name: Name, text: string): AllSettings[Name] | undefined =>
-  ATTRIBUTES[name][1].read(text);
-
 /** Returns the settings among the meta attributes. An invalid text sets the default value, and so hides an inherited one. */
 export const settingsIn = (meta: MetaAttributes): Settings =>
   Object.fromEntries(
     Object.entries(meta).flatMap(([attribute, text]) => {
       const name = SETTING_NAMES.get(attribute);
-      return name === undefined ? [] : [[name, readSetting(name, text) ?? DEFAULT_SETTINGS[name]]];
+      return name === undefined ? [] : [[name, ATTRIBUTES[name][1].read(text) ?? DEFAULT_SETTINGS[name]]];
     }),
   );
 

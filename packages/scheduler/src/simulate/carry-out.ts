@@ -39,8 +39,6 @@ export function carryOut(model: ClusterModel, action: GraphAction, assumptions: 
       return { model: withoutHistory(model, action), failed: false };
     case 'cancel':
       return { model: withoutRecurring(model, action), failed: false };
-    case 'reload':
-      return { model: withDigests(model, action), failed: false };
     default:
       return operate(model, action, assumptions.failures ?? []);
   }
@@ -64,7 +62,7 @@ function fence(model: ClusterModel, { node: target, operation }: GraphAction, fa
 function leave(model: ClusterModel, name: string | null): ClusterModel {
   if (name === null) return model;
   return withNode(withoutNodeState(model, name), name, (node) => {
-    const { fenceRequested: _request, joiningSinceMs: _joining, ...rest } = node;
+    const { fenceRequested: _request, ...rest } = node;
     return { ...rest, presence: 'left', shutdownRequested: false };
   });
 }
@@ -90,27 +88,6 @@ const withoutRecurring = (model: ClusterModel, action: GraphAction): ClusterMode
           operations: entry.operations.filter(
             (record) =>
               isKeptFailure(record) || record.operation !== action.operation || record.intervalMs !== action.intervalMs,
-          ),
-        }
-      : entry,
-  ),
-});
-
-/**
- * Updates the recorded digests after a reload: the resource now runs with the current parameters, whichever operation
- * started it.
- */
-const withDigests = (model: ClusterModel, action: GraphAction): ClusterModel => ({
-  ...model,
-  history: model.history.map((entry) =>
-    isOfAction(entry, action)
-      ? {
-          ...entry,
-          ...(entry.startDigests && action.digests ? { startDigests: action.digests } : {}),
-          operations: entry.operations.map((record) =>
-            record.intervalMs === 0 && record.digests && action.digests
-              ? { ...record, digests: action.digests }
-              : record,
           ),
         }
       : entry,

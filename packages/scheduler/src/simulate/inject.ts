@@ -57,7 +57,7 @@ function injectNode(model: ClusterModel, name: string, state: InjectedNodeState)
       const was = model.nodes.find((node) => node.name === name)?.presence;
       // A node that shut down cleanly or was fenced rejoins with no active resources. A lost node may still be running
       // some.
-      const base = was === 'left' || was === 'neverSeen' ? withoutNodeState(model, name) : model;
+      const base = was === 'left' ? withoutNodeState(model, name) : model;
       return withNode(base, name, (node) => ({ ...present(node), presence: 'member' }));
     }
     case 'down':
@@ -79,9 +79,9 @@ function injectNode(model: ClusterModel, name: string, state: InjectedNodeState)
   }
 }
 
-/** Returns the node without any pending join, shutdown or fencing request. */
+/** Returns the node without any pending shutdown or fencing request. */
 function present(node: NodeModel): NodeModel {
-  const { fenceRequested: _request, joiningSinceMs: _joining, ...rest } = node;
+  const { fenceRequested: _request, ...rest } = node;
   return { ...rest, shutdownRequested: false };
 }
 

@@ -32,7 +32,6 @@ const UNKNOWN_CODES = {
   'primitive resource': 'NYX_CLUSTER_UNKNOWN_RESOURCE',
   'resource or node': 'NYX_SCHEDULER_ASSUMPTION',
   constraint: 'NYX_SCHEDULER_ASSUMPTION',
-  option: 'NYX_SCHEDULER_ASSUMPTION',
 } as const;
 
 /** Creates the error for an unknown name. It suggests the closest known name or lists the known names. */

@@ -76,8 +76,11 @@ it.each<[string, Situation, string]>([
   ['not without a device', { nodeA: { presence: 'lost' }, fenceDevices: [] }, 'absent node-lost impossible'],
   ['not for unmanaged resources', { nodeA: { presence: 'lost' }, isObserved: true }, 'absent node-lost impossible'],
   ['without fencing it counts as off', { nodeA: { presence: 'lost' }, isUnfenced: true }, 'absent'],
-  ['a member is fenced even without quorum', { nodeA: { presence: 'failed' }, quorate: false }, 'absent manager-lost'],
-  ['an unseen node is fenced', { nodeA: { presence: 'neverSeen' } }, 'absent never-seen'],
+  [
+    'a member is fenced even without quorum',
+    { nodeA: { presence: 'joining', fenceRequested: { code: 'fencing-requested' } }, quorate: false },
+    'joining fencing-requested',
+  ],
   ['a node that left is off', { nodeA: { presence: 'left' } }, 'absent'],
   ['unless its history disagrees', { a: 'start', nodeA: { presence: 'left' } }, 'absent active-there'],
   ['a failed stop fences', { a: 'start stop=1' }, 'online failed-there'],

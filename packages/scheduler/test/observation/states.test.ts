@@ -23,7 +23,6 @@ it.each([
   ['a canceled monitor shows nothing', 'start monitor=cancelled', 'Started'],
   ['a monitor of the stopped role finds a stray copy', 'probe monitor-stopped=0', 'Started, needs stop'],
   ['a failed notification shows nothing', 'start notify=1', 'Started'],
-  ['a failed reload needs a restart', 'start reload-agent=1', 'Started, needs stop'],
   ['a stop recovers', 'start monitor=1 stop', 'stopped'],
   ['so does a later success of the failed monitor', 'start monitor=1 monitor', 'Started'],
   ['another monitor does not', 'start=1 monitor', 'Started, needs stop'],

@@ -43,7 +43,7 @@ const DRBD: PrimitiveModel = {
 export const REFERENCE_CLUSTER: ClusterModel = {
   nowMs: 1_800_000_000_000,
   quorate: true,
-  options: { ...DEFAULT_OPTIONS, fencingAction: 'off' },
+  options: DEFAULT_OPTIONS,
   nodes: [node(PRIMARY, '1'), node(SECONDARY, '2')],
   dc: SECONDARY,
   fenceDevices: [

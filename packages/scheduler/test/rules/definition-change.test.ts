@@ -15,6 +15,16 @@ describe('a running resource', () => {
     expect(running('op-digest="0"')).toEqual(['Restart web n1']);
   });
 
+  it.each([
+    ['****', []],
+    ['new', ['Restart web n1']],
+  ])('restarts for the password %s only if the CIB is not sanitized', (value, changes) => {
+    const password = `<instance_attributes id="i"><nvpair id="p" name="password" value="${value}"/></instance_attributes>`;
+    const resources = `<primitive id="web" class="ocf" provider="heartbeat" type="Dummy">${password}</primitive>`;
+    const start = { operation: 'start', parameters: { password: 'old' }, more: 'op-secure-digest="0"' };
+    expect(changesOf(smallCib({ nodes: ['n1'], resources, history: { n1: did('web', [start]) } }))).toEqual(changes);
+  });
+
   it('restarts if its history in the CIB has no digest', () => {
     const cib = smallCib({ nodes: ['n1'], resources: WEB, history: { n1: did('web', [PROBED, STARTED]) } });
     expect(changesOf(cib.replace(/op-digest="[^"]*"/g, ''))).toEqual(['Restart web n1']);

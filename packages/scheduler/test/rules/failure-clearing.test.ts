@@ -40,7 +40,7 @@ it('does not clear the failure of an orphaned resource on a node that will be fe
     history: { n1: did('gone', [STARTED, stuck]) },
     transient: { n1: { 'fail-count-gone_stop_0': 'INFINITY' } },
   }).replace('name="fail-count-gone_stop_0"', 'name="fail-count-gone#stop_0"');
-  expect(changesOf(document)).toContain('Fence reboot n1');
+  expect(changesOf(document)).toContain('Fence off n1');
   expect(actionsOf(document).filter((action) => action.includes('clear_failcount'))).toEqual([]);
 });
 
@@ -56,7 +56,7 @@ it('does not clear the failure of a reconfigured resource on a node that will be
         did('db', [STARTED, { operation: 'stop', code: 1 }]),
     },
   });
-  expect(changesOf(document)).toContain('Fence reboot n1');
+  expect(changesOf(document)).toContain('Fence off n1');
   expect(actionsOf(document)).not.toContain('web_clear_failcount_0@n1');
 });
 

@@ -28,21 +28,6 @@ describe('a node that was not unfenced', () => {
   });
 });
 
-describe('an orphaned fence device', () => {
-  it('can fence until it is stopped', () => {
-    const history = { n1: did('power', [PROBED, { operation: 'start' }], 'class="stonith" type="fence_dummy"') };
-    const lost = '<node_state id="2" uname="n2" in_ccm="false" crmd="offline" join="member" expected="member"/>';
-    const web = '<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/>';
-    const parts = { nodes: ['n1'], options: FENCING, resources: web, otherStates: lost };
-    const otherNodes = '<node id="2" uname="n2"/>';
-    expect(changesOf(smallCib({ ...parts, otherNodes, history }))).toEqual([
-      'Fence reboot n2',
-      'Start web n1',
-      'Stop power n1',
-    ]);
-  });
-});
-
 describe('a pending node', () => {
   const changes = (state: string, history = ''): readonly string[] =>
     changesOf(
@@ -72,29 +57,15 @@ describe('a pending node', () => {
   });
 
   it('is fenced if its join is rejected', () => {
-    expect(changes('in_ccm="true" crmd="online" join="pending"')).not.toContain('Fence reboot n2');
-    expect(changes('in_ccm="true" crmd="online" join="banned"')).toContain('Fence reboot n2');
+    expect(changes('in_ccm="true" crmd="online" join="pending"')).not.toContain('Fence off n2');
+    expect(changes('in_ccm="true" crmd="online" join="banned"')).toContain('Fence off n2');
   });
 
   it('is fenced if it leaves the membership with active resources, even if its controller is online', () => {
     expect(changes('in_ccm="false" crmd="online" join="pending"', did('web', [PROBED, STARTED]))).toEqual(
-      expect.arrayContaining(['Fence reboot n2', 'Move web n2 n1']),
+      expect.arrayContaining(['Fence off n2', 'Move web n2 n1']),
     );
   });
-});
-
-it('counts an orphaned fence device as a fence device while it has operation history', () => {
-  const agent = 'class="stonith" type="fence_dummy"';
-  const cib = (history: string): string =>
-    smallCib({
-      nodes: ['n1'],
-      options: { 'stonith-enabled': 'true' },
-      resources: '<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/>',
-      history: { n1: did('web', [PROBED]) + history },
-    });
-  expect(changesOf(cib(''))).toEqual([]);
-  expect(changesOf(cib(did('power', [], agent)))).toEqual([]);
-  expect(changesOf(cib(did('power', [PROBED], agent)))).toEqual(['Start web n1']);
 });
 
 it('fences a node although all resources run on another node that is in maintenance mode', () => {
@@ -105,5 +76,5 @@ it('fences a node although all resources run on another node that is in maintena
     history: { n1: did('power', [PROBED, STARTED], 'class="stonith" type="fence_dummy"') },
     transient: { n1: { maintenance: 'true' }, n2: { terminate: 'true' } },
   });
-  expect(changesOf(cib)).toEqual(['Fence reboot n2']);
+  expect(changesOf(cib)).toEqual(['Fence off n2']);
 });

@@ -1,6 +1,6 @@
 /** Tests how operation settings are resolved from attributes, meta attributes and defaults. */
 import { describe, expect, it } from 'vitest';
-import { actionsOf, changesOf, type Done, did, STARTED, smallCib } from '../small-cib.ts';
+import { actionsOf, changesOf, did, STARTED, smallCib } from '../small-cib.ts';
 
 const web = (operation: string): string =>
   `<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"><operations>${operation}</operations></primitive>`;
@@ -33,20 +33,6 @@ describe('operation defaults with an op_expression', () => {
       'Stop web n1',
     ]);
   });
-  it('set on-fail for a probe and for a monitor that is no longer configured', () => {
-    const planAfter = (operations: string, failure: Done): readonly string[] => {
-      const cib = smallCib({
-        nodes: ['n1'],
-        resources: web(operations),
-        history: { n1: did('web', [failure]) },
-      });
-      return changesOf(cib.replace('</configuration>', `${defaultOnFail('monitor', 'stop')}</configuration>`));
-    };
-    const often = '<op id="m" name="monitor" interval="10s" on-fail="restart"/>';
-    expect(planAfter(often, { operation: 'monitor', code: 1, expected: 7 })).toEqual(['Stop web n1']);
-    expect(planAfter('', { operation: 'monitor', code: 1, intervalMs: 10_000 })).toEqual(['Stop web n1']);
-    expect(planAfter(often, { operation: 'monitor', code: 1, intervalMs: 10_000 })).toEqual(['Recover web n1']);
-  });
 });
 
 describe('a default of on-fail=demote', () => {
@@ -61,13 +47,13 @@ describe('a default of on-fail=demote', () => {
     return changesOf(cib.replace('</configuration>', `${defaultOnFail('promote', 'demote')}</configuration>`));
   };
 
-  it('applies only to an explicitly configured promote operation', () => {
+  it('applies whether or not the promote operation is configured', () => {
     expect(planWith('<op id="p" name="promote" interval="0s"/>')).toEqual(['Demote db:0 Promoted n1 Unpromoted']);
-    expect(planWith('')).toEqual(['Recover db:0 Promoted n1 Unpromoted']);
+    expect(planWith('')).toEqual(['Demote db:0 Promoted n1 Unpromoted']);
   });
 });
 
-it('a failed demote uses on-fail of the promoted monitor, unless it is set as a meta attribute', () => {
+it('a failed demote uses on-fail of the promoted monitor', () => {
   const stateful = 'class="ocf" provider="pacemaker" type="Stateful"';
   const planWith = (attribute: string, meta: string): readonly string[] =>
     changesOf(
@@ -81,5 +67,5 @@ it('a failed demote uses on-fail of the promoted monitor, unless it is set as a 
     );
   const meta = '<meta_attributes id="o"><nvpair id="f" name="on-fail" value="stop"/></meta_attributes>';
   expect(planWith('on-fail="stop"', '')).toEqual(['Stop db:0 Unpromoted n1']);
-  expect(planWith('', meta)).toEqual(['Recover db:0 Unpromoted n1 Unpromoted']);
+  expect(planWith('', meta)).toEqual(['Stop db:0 Unpromoted n1']);
 });

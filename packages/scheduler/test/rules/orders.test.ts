@@ -72,11 +72,11 @@ describe('an anonymous clone with requires=quorum', () => {
   };
 
   it('starts an instance without waiting for the fencing of a node that has history for any instance', () => {
-    expect(starting(on('a'))).not.toContain('fence_reboot@lost');
+    expect(starting(on('a'))).not.toContain('fence_off@lost');
   });
 
   it('does not wait for the fencing of a lost node that has no history for the clone', () => {
-    expect(starting('')).not.toContain('fence_reboot@lost');
+    expect(starting('')).not.toContain('fence_off@lost');
   });
 });
 

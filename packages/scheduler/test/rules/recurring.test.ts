@@ -78,17 +78,6 @@ describe('a resource active on two nodes, one of them in maintenance mode', () =
   });
 });
 
-describe('a disabled monitor', () => {
-  it('still supplies on-fail for its recorded failure', () => {
-    const disabled = `<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"><operations>
-      <op id="m" name="monitor" interval="11s" on-fail="ignore" enabled="false"/></operations></primitive>`;
-    const history = { n1: did('web', [STARTED, { ...MONITORED, code: 1 }]) };
-    expect(actionsOf(smallCib({ nodes: ['n1'], resources: disabled, history }))).toEqual([
-      'web_cancel-monitor_11000@n1',
-    ]);
-  });
-});
-
 describe('a resource that is blocked because its colocation primary cannot start', () => {
   const dummy = (id: string, meta = ''): string =>
     `<primitive id="${id}" class="ocf" provider="heartbeat" type="Dummy">${meta}

@@ -57,14 +57,6 @@ describe('an anti-colocated dependent', () => {
   });
 });
 
-describe('the score attribute of a node', () => {
-  it('is added to the score of every resource on that node', () => {
-    const cib = smallCib({ nodes: ['n1', 'n2'], resources: `<primitive id="web" ${DUMMY}/>` });
-    expect(changesOf(cib)).toEqual(['Start web n1']);
-    expect(changesOf(cib.replace('uname="n2"/>', 'uname="n2" score="5"/>'))).toEqual(['Start web n2']);
-  });
-});
-
 describe('node health', () => {
   it.each([
     ['yellow', 'Start web n1'],

@@ -26,14 +26,6 @@ const cib = (device: object, second: string, transient: Readonly<Record<string, 
       .replaceAll('id="t-2-#node', 'id="t-2-node'),
   );
 
-it('unfences a node again, and stops only the fence device, if the parameters of that device have changed', () => {
-  const document = cib({ parameters: { old: '1' } }, did('a', [PROBED, STARTED]), { n1: unfenced, n2: unfenced });
-  expect(actionsOf(document)).toEqual(['f_start_0@n1', 'f_stop_0@n1', 'fence_on@n1']);
-  const edges = planOf(document).graph.edges.map(({ first, then }) => `${first} ${then}`);
-
-  expect(edges).toContain('fence_on@n1 f_start_0@n1');
-});
-
 it('probes a node only after unfencing it', () => {
   const document = cib({}, '', { n1: unfenced });
   const { edges, leftOut } = planOf(document).graph;

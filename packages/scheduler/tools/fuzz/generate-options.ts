@@ -29,8 +29,6 @@ export function makeOptions(draw: Draw): OptionsMade {
   choose('no-quorum-policy', quorate ? 10 : 80, 'no-quorum-policy', ['ignore', 'stop', 'freeze', 'demote']);
   choose('asymmetric', 10, 'symmetric-cluster', ['false']);
   choose('cluster maintenance', 5, 'maintenance-mode', ['true']);
-  choose('orphans kept', 8, 'stop-orphan-resources', ['false']);
-  choose('orphan actions kept', 5, 'stop-orphan-actions', ['false']);
   choose('placement strategy', 25, 'placement-strategy', ['utilization', 'minimal', 'balanced']);
   choose('start failure not fatal', 15, 'start-failure-is-fatal', ['false']);
   choose('no startup fencing', 15, 'startup-fencing', ['false']);

@@ -2,7 +2,9 @@
  * Asks one build of the scheduler about a CIB, through its public API. The answer is plain data, so that another build can
  * give it in a process of its own.
  */
+
 import type * as Scheduler from '../../src/index.ts';
+import { lackingSetting } from './lacking-settings.ts';
 import { type Step, type StepGraph, stepOf } from './step.ts';
 
 export interface Input {
@@ -48,6 +50,8 @@ type Build = Pick<typeof Scheduler, 'readCib' | 'schedule' | 'settle' | 'resourc
 
 export function answerOf(build: Build, { cib, nowMs }: Input): Answer {
   try {
+    const lacking = lackingSetting(cib);
+    if (lacking !== null) return { kind: 'refused', message: `Nyx lacks ${lacking}` };
     return planned(build, build.readCib(cib, { nowMs }));
   } catch (error) {
     if (!(error instanceof Error)) throw error;
@@ -78,7 +82,9 @@ function planned(build: Build, model: Scheduler.ClusterModel): Planned {
     monitorsAtEnd: end.history.flatMap(runningMonitors),
     summary: plan.summary.map(summaryLine),
     instances: instancesOf(plan),
-    arguments: actions.map((action) => (action.kind === 'pseudo' ? {} : argumentsOf(action))),
+    arguments: actions.map((action) =>
+      action.kind === 'pseudo' || action.kind === 'fence' ? {} : argumentsOf(action),
+    ),
   };
 }
 

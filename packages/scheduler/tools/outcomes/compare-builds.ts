@@ -101,7 +101,9 @@ const followsAbsentStart = (step: Step, ours: Planned, relations: Relations): bo
 function compareArguments(theirs: Planned, ours: Planned, relations: Relations): readonly Difference[] {
   const byKey = ({ firstPlan, arguments: values }: Planned) =>
     Map.groupBy(
-      firstPlan.steps.flatMap((step, index) => (step ? [{ step, values: values[index] ?? {} }] : [])),
+      firstPlan.steps.flatMap((step, index) =>
+        step && !relations.isFenceDevice(step.resource) ? [{ step, values: values[index] ?? {} }] : [],
+      ),
       ({ step }) => keyOf(step, relations),
     );
   const expected = byKey(theirs);

@@ -15,7 +15,7 @@ export class OtherBuild {
   constructor(checkout: string, cacheRoot: string) {
     const sources = globSync(join(checkout, 'packages/scheduler/src/**/*.ts')).sort();
     if (sources.length === 0) throw new Error(`${checkout} is not a checkout of Nyx.`);
-    const own = ['answer.ts', 'step.ts'].map((file) => join(import.meta.dirname, file));
+    const own = ['answer.ts', 'lacking-settings.ts', 'step.ts'].map((file) => join(import.meta.dirname, file));
     this.#checkout = checkout;
     this.#cache = join(cacheRoot, hash('sha1', Buffer.concat([...sources, ...own].map((file) => readFileSync(file)))));
     mkdirSync(this.#cache, { recursive: true });

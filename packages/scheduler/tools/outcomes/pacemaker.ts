@@ -19,8 +19,8 @@ const VERBS: Readonly<Record<string, string>> = {
   'reload-agent': 'reload',
   do_shutdown: 'shutdown',
   on: 'unfence',
-  off: 'fence=off',
-  reboot: 'fence=reboot',
+  off: 'fence',
+  reboot: 'fence',
 };
 
 /** Returns the step for an operation such as `start`, `monitor=10000`, `cancel-monitor=10000`, `pre-notify-stop` or `reboot`. */

@@ -4,7 +4,7 @@ import type { GraphAction } from '../../src/index.ts';
 export interface Step {
   /** An agent action, or `probe`, `pre-notify`, `post-notify`, `cancel`, `fence`, `unfence`, `shutdown`, ... */
   readonly verb: string;
-  /** The interval of a monitor in milliseconds, the operation of a notification, or the fence action. May be empty. */
+  /** The interval of a monitor in milliseconds, or the operation of a notification. May be empty. */
   readonly detail: string;
   /** Empty if the step concerns a whole node. */
   readonly resource: string;
@@ -31,7 +31,7 @@ export function stepOf(action: GraphAction): Step | null {
     case 'pseudo':
       return null;
     case 'fence':
-      return action.operation === 'on' ? step('unfence') : step('fence', action.operation);
+      return action.operation === 'on' ? step('unfence') : step('fence');
     case 'notify':
       return step(`${action.notify?.type}-notify`, action.notify?.operation);
     case 'monitor':

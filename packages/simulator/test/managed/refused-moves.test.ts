@@ -110,3 +110,21 @@ it('a higher promotion score of the present primary refuses no move, because the
   scene.settle();
   expect(scene.ask('node-1', { type: 'move', resource: 'data', node: 'node-2' }).refusal).toBeUndefined();
 });
+
+it('a move is refused if a later plan would undo it, after an agent has set its attribute on the destination', () => {
+  const { scene, refused } = started(
+    [
+      'colocate: gate, with: files',
+      'colocate: mail, with: files',
+      'locate: mail, avoid: "pingd > 0 and #uname = node-2", score: must',
+    ],
+    (text) =>
+      text.replace(
+        'constraints:',
+        '  gate: { agent: ocf:pacemaker:ping, parameters: { host_list: 10.0.0.254 } }\nconstraints:',
+      ),
+  );
+  scene.write('node-1', { scope: 'transient', owner: 'node-1', name: 'pingd', value: '1', delayMs: 0 });
+  scene.settle();
+  expect(refused('site', 'node-2').message).toContain('cannot move site to node-2');
+});

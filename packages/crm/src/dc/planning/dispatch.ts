@@ -25,7 +25,6 @@ const OPERATION_KINDS: ReadonlySet<GraphAction['kind']> = new Set([
   'demote',
   'migrateTo',
   'migrateFrom',
-  'reload',
 ]);
 
 export interface DispatchInput extends ConfiguredState {

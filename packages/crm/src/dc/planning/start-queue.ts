@@ -15,7 +15,7 @@ import { operationsInFlight } from '../../replicated/state/instance-queries.ts';
 
 /** A live migration counts on its source. Its second half must not wait, because the resource has already left. */
 const isLimited = (kind: GraphAction['kind']): boolean =>
-  kind === 'start' || kind === 'promote' || kind === 'reload' || kind === 'migrateTo';
+  kind === 'start' || kind === 'promote' || kind === 'migrateTo';
 
 /** A promotion waits for the starts on all nodes, so a promotable clone goes before other resources of its priority. */
 const priorityOf = ({ meta, clone }: PlacedPrimitive): number => meta.priority + (clone?.promotion ? 0.5 : 0);

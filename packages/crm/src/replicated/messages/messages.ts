@@ -300,7 +300,7 @@ export type CloneFacts = Static<typeof CloneFacts>;
 
 export const Operation = Type.Object({
   operationId: Name,
-  kind: OneOf('probe', 'start', 'stop', 'monitor', 'promote', 'demote', 'notify', 'migrateTo', 'migrateFrom', 'reload'),
+  kind: OneOf('probe', 'start', 'stop', 'monitor', 'promote', 'demote', 'notify', 'migrateTo', 'migrateFrom'),
   resource: Name,
   node: Name,
   agent: Name,

@@ -89,7 +89,6 @@ export function wholeModel(input: ModelInput): ClusterModel {
     options: {
       ...DEFAULT_OPTIONS,
       fencingEnabled: fencing.enabled,
-      fencingAction: 'off',
       startFailureIsFatal: defaults.startFailureIsFatal,
       // The node that loses at the witness keeps its replicas, so that they stay current if only the heartbeats failed.
       noQuorumPolicy: usesWitness(state) && defaults.withoutQuorum === 'stop' ? 'demote' : defaults.withoutQuorum,

@@ -38,37 +38,16 @@ const HistoryRecord = ReadonlyFields({
   operation: Text,
   intervalMs: Num,
   callId: Num,
-  status: OneOf(
-    'pending',
-    'done',
-    'cancelled',
-    'timed-out',
-    'not-supported',
-    'error',
-    'hard-error',
-    'fatal-error',
-    'not-installed',
-    'not-connected',
-    'invalid',
-  ),
+  status: OneOf('pending', 'done', 'cancelled', 'timed-out', 'error', 'not-installed'),
   exitCode: Num,
   expectedExitCode: Num,
   exitReason: Type.Optional(Text),
   lastChangeMs: Type.Optional(Num),
   /** The same time by the reporting node's wall clock, as in its logs. Only for display. */
   epochMs: Type.Optional(Num),
-  digests: Type.Optional(
-    ReadonlyFields({
-      all: Type.Optional(Text),
-      restart: Type.Optional(Text),
-      restartParameters: Type.Optional(ReadonlyList(Text)),
-      secure: Type.Optional(Text),
-      secureParameters: Type.Optional(ReadonlyList(Text)),
-    }),
-  ),
+  digests: Type.Optional(ReadonlyFields({ all: Type.Optional(Text) })),
   migrateSource: Type.Optional(Text),
   migrateTarget: Type.Optional(Text),
-  transition: Type.Optional(ReadonlyFields({ uuid: Text, transition: Num, action: Num })),
 });
 
 /**

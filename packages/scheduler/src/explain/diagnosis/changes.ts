@@ -56,7 +56,6 @@ function causesOf(lookup: PlanIndex, member: ResourceAssignment, entry: SummaryE
     const failure = failureOn(lookup, member.resource, fromNode);
     return failure ? [failureCause(failure)] : [];
   }
-  if (verb === 'Reload') return [changedParameters(member)];
   if (verb === 'Re-promote' && fromNode !== null) {
     const failure = failureOn(lookup, member.resource, fromNode);
     return failure ? [failureCause(failure)] : [];
@@ -92,7 +91,7 @@ const changedParameters = ({ resource }: ResourceAssignment): Cause =>
   plainCause(t`the parameters of ${stripInstance(resource)} have changed since it was started`);
 
 function multipleActiveCause(lookup: PlanIndex, { resource, currentNodes }: ResourceAssignment): Cause {
-  const policy = lookup.setting(resource, 'multipleActive').value;
+  const policy = lookup.settings(resource).multipleActive;
   const base = stripInstance(resource);
   return plainCause(
     t`${base} is active on ${listed(currentNodes)} but may run on only one node (multiple-active is ${policy})`,
@@ -259,14 +258,13 @@ export function whyNotStarted(lookup: PlanIndex, resource: string): readonly Cau
 
 function withoutQuorum(lookup: PlanIndex): Cause {
   const away = lookup.model.nodes.filter(({ name }) => lookup.verdict(name)?.online !== true).map(({ name }) => name);
-  const option = lookup.nameOf('no-quorum-policy');
   const { noQuorumPolicy } = lookup.model.options;
   return plainCause(
     away.length === 0
-      ? t`this partition has no quorum (${option} is ${noQuorumPolicy})`
+      ? t`this partition has no quorum (without-quorum is ${noQuorumPolicy})`
       : away.length === 1
-        ? t`this partition has no quorum because ${listed(away)} is offline (${option} is ${noQuorumPolicy})`
-        : t`this partition has no quorum because ${listed(away)} are offline (${option} is ${noQuorumPolicy})`,
+        ? t`this partition has no quorum because ${listed(away)} is offline (without-quorum is ${noQuorumPolicy})`
+        : t`this partition has no quorum because ${listed(away)} are offline (without-quorum is ${noQuorumPolicy})`,
     {
       remedy: remedy({
         instructions:

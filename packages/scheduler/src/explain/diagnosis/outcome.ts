@@ -88,7 +88,6 @@ const TREATMENTS: Readonly<Record<Exclude<SummaryVerb, 'Fence' | 'Migrate'>, (no
   Move: (nodes) => t`moved to ${nodes}`,
   Restart: (nodes) => t`restarted on ${nodes}`,
   Recover: (nodes) => t`recovered on ${nodes}`,
-  Reload: (nodes) => t`reloaded on ${nodes}`,
   Promote: (nodes) => t`promoted on ${nodes}`,
   Demote: (nodes) => t`demoted on ${nodes}`,
   'Re-promote': (nodes) => t`demoted and promoted again on ${nodes}`,

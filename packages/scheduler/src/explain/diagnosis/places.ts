@@ -8,7 +8,7 @@ import type { ColocationConstraint } from '../../model/constraint.ts';
 import { stripInstance } from '../../model/names.ts';
 import type { Ban, Candidate, LostBy } from '../../plan/comparison.ts';
 import type { ResourceAssignment } from '../../plan/schedule.ts';
-import { type Cause, mergeCauses, plainCause, remedy } from './cause.ts';
+import { type Cause, mergeCauses, plainCause } from './cause.ts';
 import { failureCause, failureOn, failuresBehind } from './failures.ts';
 import { forbiddingLocation, notLookedFor } from './locations.ts';
 import { nodeUnavailableCause } from './nodes.ts';
@@ -97,7 +97,7 @@ function banCauses(lookup: PlanIndex, question: Question, ban: Ban): readonly Ca
     case 'discovery':
       return notLookedFor(lookup, member.resource, node);
     case 'opt-in':
-      return [notAllowed(lookup, member, node)];
+      return [notAllowed(member, node)];
     case 'health':
       return [unhealthyNodeCause(lookup, node, source)];
     case 'fabric-fenced':
@@ -306,7 +306,7 @@ export function whyPromotedNowhere(lookup: PlanIndex, clone: string): readonly C
 /** Explains why the clone is not promoted on the node. Empty if it is promoted there. */
 export function whyNotPromoted(lookup: PlanIndex, clone: string, node: string): readonly Cause[] {
   return lookup.questions.ask(`${clone} promoted on ${node}`, () => {
-    if (!lookup.isPromotable(clone)) return [neverPromoted(lookup, clone)];
+    if (!lookup.isPromotable(clone)) return [neverPromoted(clone)];
     const members = lookup.members(clone);
     const here = members.filter(({ nextNode }) => nextNode === node);
     const [member] = here;
@@ -322,12 +322,8 @@ export function whyNotPromoted(lookup: PlanIndex, clone: string, node: string): 
   });
 }
 
-function neverPromoted(lookup: PlanIndex, resource: string): Cause {
-  const id = lookup.cloneOf(resource)?.id;
-  return plainCause(t`${resource} is never promoted because it does not have promotable=true`, {
-    remedy: id === undefined || lookup.model.overrides ? null : remedy({ assumption: `set ${id} promotable=true` }),
-  });
-}
+const neverPromoted = (resource: string): Cause =>
+  plainCause(t`${resource} is never promoted because it does not have promotable=true`);
 
 /** Returns the causes that rule out a node, omitting those that only say that another node is better. */
 export const hardCauses = (causes: readonly Cause[]): readonly Cause[] =>

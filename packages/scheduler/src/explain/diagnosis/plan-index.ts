@@ -17,7 +17,6 @@ import { schedule } from '../../schedule.ts';
 import { attributeOf, metaAttributes, type SettingName } from '../../settings/meta-attributes.ts';
 import { withPresentSettings } from '../../settings/present-settings.ts';
 import { lineageOf, membersOf } from '../members.ts';
-import { nameInFile } from '../setting-names.ts';
 import { Questions } from './questions.ts';
 
 /** A setting as a meta attribute. `owner` is the resource that sets it, or `null` for the resource defaults. */
@@ -94,18 +93,9 @@ export class PlanIndex {
     return { name: attribute, value: metaAttributes(this.settings(resource))[attribute] ?? '', owner };
   }
 
-  /**
-   * Returns the name of a setting as the operator knows it: the `nyx.yaml` name, or Pacemaker's name if the model came
-   * from a CIB.
-   */
-  nameOf(setting: string): string {
-    return this.model.overrides === undefined ? setting : nameInFile(setting);
-  }
-
   /** Returns the name by which `what-if set` changes an option of the clone. `nyx.yaml` has it under `clone` or `promotable`. */
   cloneOptionOf(clone: string, option: string): string {
-    if (this.model.overrides === undefined) return option;
-    return `${this.isPromotable(clone) ? 'promotable' : 'clone'}.${nameInFile(option)}`;
+    return `${this.isPromotable(clone) ? 'promotable' : 'clone'}.${option}`;
   }
 
   node(name: string): NodeModel | undefined {

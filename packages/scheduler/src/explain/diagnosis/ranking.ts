@@ -90,9 +90,7 @@ function rankingCauses(lookup: PlanIndex, pair: NodePair, { criterion, resource 
     case 'must-prefer':
       return explainAll(lookup, mandatory).map((cause) => ({ ...cause, remedy: cause.remedy ?? move }));
     case 'must-stay':
-      return said(
-        t`${resource} never moves while it can run on its node (${lookup.nameOf('resource-stickiness')} is INFINITY)`,
-      );
+      return said(t`${resource} never moves while it can run on its node (stickiness is must)`);
     case 'spread':
       return said(t`instances spread evenly, and ${winner.node} has fewer of them than ${loser.node}`);
     case 'stay':
@@ -122,19 +120,19 @@ function byScore(lookup: PlanIndex, { member, winner, loser }: NodePair, isLeavi
     (each) => each.kind === 'stickiness' && !hasSame(isLeaving ? winner : loser, each),
   );
   const stickiness = sticky.reduce((sum, { score }) => sum + score, 0);
-  const [name, score] = [lookup.nameOf('resource-stickiness'), formatScore(stickiness)];
+  const score = formatScore(stickiness);
   if (isLeaving) {
     const base =
       lookup.lineage(member.resource).find(({ kind }) => kind === 'group')?.id ?? stripInstance(member.resource);
     const isShared = sticky.some(({ resource }) => !lookup.refersTo(member.top, resource));
     const enough = stickiness + winner.score - loser.score + 1;
-    const stay = enough < INFINITY ? remedy({ assumption: `set ${member.top} ${name}=${enough}` }) : null;
+    const stay = enough < INFINITY ? remedy({ assumption: `set ${member.top} stickiness=${enough}` }) : null;
     const weak =
       stickiness === 0
-        ? t`${base} has no preference for staying on ${loser.node} (${name} is 0)`
+        ? t`${base} has no preference for staying on ${loser.node} (stickiness is 0)`
         : isShared
-          ? t`${base} and its dependents have too little preference for staying on ${loser.node} (${name} adds up to ${score})`
-          : t`${base} has too little preference for staying on ${loser.node} (${name} is ${score})`;
+          ? t`${base} and its dependents have too little preference for staying on ${loser.node} (stickiness adds up to ${score})`
+          : t`${base} has too little preference for staying on ${loser.node} (stickiness is ${score})`;
     return [...causes, plainCause(weak, { remedy: stay, isWeighed: true })];
   }
   const opposed = speaking(loser, 1);
@@ -142,8 +140,8 @@ function byScore(lookup: PlanIndex, { member, winner, loser }: NodePair, isLeavi
     stickiness === 0
       ? t`${loser.node} does not have a higher score than ${winner.node}`
       : opposed.length > 0
-        ? t`it is already running on ${winner.node}, which carries more weight (${name} is ${score})`
-        : t`it is already running on ${winner.node}, which favors that node (${name} is ${score})`;
+        ? t`it is already running on ${winner.node}, which carries more weight (stickiness is ${score})`
+        : t`it is already running on ${winner.node}, which favors that node (stickiness is ${score})`;
   const move = moveRemedy(lookup, member, loser.node, null);
   return [...causes, ...opposed, plainCause(sentence, { remedy: move, isWeighed: true })];
 }
@@ -157,8 +155,7 @@ function byPromotionScore(lookup: PlanIndex, { member, winner, loser }: NodePair
   const scores = [winner, loser].map(({ node, score }) => `${node} ${formatScore(score)}`).join(', ');
   const max = lookup.settings(member.top).promoted;
   const places = listed(plannedNodes(lookup, member.top, 'Promoted'));
-  const setting = lookup.nameOf('promoted-max');
-  return plainCause(t`promotion is preferred on ${places} (scores: ${scores}), and ${setting} is ${max}`, {
+  return plainCause(t`promotion is preferred on ${places} (scores: ${scores}), and promoted is ${max}`, {
     remedy: moveRemedy(lookup, member, loser.node, 'Promoted'),
     isWeighed: true,
   });
@@ -176,8 +173,6 @@ export function preferenceCauses(lookup: PlanIndex, preference: Preference): rea
       return preferringLocation(lookup, source, resource, node);
     case 'stickiness':
       return [];
-    case 'node-score':
-      return [plainCause(t`${source} has a base score (${weight}) that counts toward the placement of every resource`)];
     case 'health':
       return score < 0 ? [unhealthyNodeCause(lookup, node, source)] : [];
     case 'promotion':

@@ -85,7 +85,7 @@ export function unmanaged(lookup: PlanIndex, resource: string): readonly Cause[]
 
 /** Returns the cause "the cluster is in maintenance mode". */
 export function clusterMaintenance({ model }: PlanIndex): Cause {
-  const assumption = `set cluster ${model.overrides ? 'maintenance' : 'maintenance-mode'}=false`;
+  const assumption = 'set cluster maintenance=false';
   const override = model.overrides?.find(
     ({ kind, node, resource }) => kind === 'maintenance' && (node ?? resource) === null,
   );
@@ -94,17 +94,13 @@ export function clusterMaintenance({ model }: PlanIndex): Cause {
       remedy: remedy({ command: 'maintenance off', assumption }),
     });
   }
-  return model.overrides
-    ? plainCause(t`the configuration puts the cluster in maintenance mode (maintenance is true)`, {
-        remedy: remedy({
-          instructions: t`remove the maintenance setting from the configuration`,
-          command: 'config edit',
-          assumption,
-        }),
-      })
-    : plainCause(t`the cluster is in maintenance mode (maintenance-mode is true)`, {
-        remedy: remedy({ instructions: t`turn off maintenance mode`, assumption }),
-      });
+  return plainCause(t`the configuration puts the cluster in maintenance mode (maintenance is true)`, {
+    remedy: remedy({
+      instructions: t`remove the maintenance setting from the configuration`,
+      command: 'config edit',
+      assumption,
+    }),
+  });
 }
 
 /** Returns a function that describes nodes in maintenance mode like this one, and the remedy that ends the mode. */
@@ -122,9 +118,7 @@ export function nodeMaintenance({ model }: Pick<PlanIndex, 'model'>, node: strin
   }
   const say = (nodes: readonly string[]) =>
     nodes.length > 1 ? t`${listed(nodes)} are in maintenance mode` : t`${listed(nodes)} is in maintenance mode`;
-  return model.overrides
-    ? { say, remedy: remedy({ command: `node unset ${node} maintenance`, assumption }) }
-    : { say, remedy: remedy({ instructions: t`take ${node} out of maintenance mode`, assumption }) };
+  return { say, remedy: remedy({ command: `node unset ${node} maintenance`, assumption }) };
 }
 
 /**

@@ -23,16 +23,15 @@ export const plannedNodes = (lookup: PlanIndex, resource: string, role?: string)
 ];
 
 /** Returns the cause "no location constraint allows the resource on the node" in an opt-in cluster. */
-export function notAllowed({ model }: PlanIndex, { resource, top }: ResourceAssignment, node: string): Cause {
-  const setting = model.overrides === undefined ? t`symmetric-cluster is false` : t`opt-in is true`;
+export function notAllowed({ resource, top }: ResourceAssignment, node: string): Cause {
   return {
     key: `${resource} is not allowed`,
     nodes: [node],
     say: (nodes) =>
-      t`the cluster runs a resource only where a constraint allows it (${setting}), and none allows ${stripInstance(resource)} on ${listed(nodes)}`,
+      t`the cluster runs a resource only where a constraint allows it (opt-in is true), and none allows ${stripInstance(resource)} on ${listed(nodes)}`,
     remedy: remedy({
       command: `constraint add locate ${top} prefer ${node}`,
-      assumption: model.overrides ? 'set cluster placement.opt-in=false' : 'set cluster symmetric-cluster=true',
+      assumption: 'set cluster placement.opt-in=false',
     }),
     behind: [],
     isEverywhere: true,
@@ -116,10 +115,10 @@ export function promotionScoreCause(lookup: PlanIndex, { resource }: ResourceAss
 
 export function enoughInstances(lookup: PlanIndex, { top }: ResourceAssignment): Cause {
   const max = lookup.settings(top).instances;
-  const limit = max === null ? '' : t` (${lookup.nameOf('clone-max')} is ${max})`;
+  const limit = max === null ? '' : t` (instances is ${max})`;
   return plainCause(t`${top} already has its maximum number of instances${limit}`, {
     remedy:
-      max === null ? null : remedy({ assumption: `set ${top} ${lookup.cloneOptionOf(top, 'clone-max')}=${max + 1}` }),
+      max === null ? null : remedy({ assumption: `set ${top} ${lookup.cloneOptionOf(top, 'instances')}=${max + 1}` }),
     isOutscored: true,
   });
 }

@@ -59,7 +59,7 @@ function onFail(lookup: PlanIndex, { resource, last }: NodeFailure): string {
   const [own] = lookup.lineage(resource);
   const named = own?.kind === 'primitive' ? own.operations.filter(({ name }) => name === last?.operation) : [];
   const operation = named.find(({ intervalMs }) => intervalMs === last?.intervalMs) ?? named[0];
-  const setting = operation?.onFail ?? lookup.model.operationDefaults?.onFail;
+  const setting = operation?.onFail;
   return setting === undefined ? '' : t`its ${last?.operation ?? 'monitor'} operation has on-fail=${setting}`;
 }
 

@@ -50,7 +50,6 @@ const BEGIN_EVENTS: Readonly<Record<DispatchedOperation['kind'], InstanceEvent |
   probe: null,
   monitor: null,
   notify: null,
-  reload: null,
 };
 
 /**

@@ -82,15 +82,13 @@ export function finishOperation(context: ApplyContext, operation: OperationInFli
     writeEnd(context, operation, ended, result, null);
     return noteLocation(context, instance, operation, false);
   }
-  // A reload changes no state, so the instance would stay `unknown`, and its probe would discard the failure.
-  if (result.isResumed && meaning === 'failed' && operation.kind === 'reload') sendEvent(instance, 'FOUND_FAILED');
   // A node repeats a result if it has not seen it applied.
   const isCounted = instance.failures.some(({ latest }) => latest.id === ended.id);
   const isRoutine = isInAttempt(state, operation.resource) && isNothingNew(instance, operation, ended);
   recordEnd(context, instance, ended, isCanceled ? 'none' : isCounted ? 'listed' : blameFor(context, instance));
   // Pacemaker may have restarted the resource at any time, so an observer relies only on its latest probe.
   if (context.configuration?.observing && operation.kind === 'probe') instance.startedWith = null;
-  updateStartParameters(instance, operation, meaning !== 'failed');
+  updateStartParameters(instance, operation);
   const multiple = operation.kind === 'probe' ? findMultipleActive(context, ended) : null;
   const hasArrived =
     meaning === 'expected' && (STARTING_KINDS.includes(operation.kind) || operation.kind === 'promote');
@@ -158,7 +156,7 @@ export function applyReport(context: ApplyContext, report: Report): void {
   // A resource that dies in stages reports several different errors, but has failed only once.
   const isNew = !before || judgeResult(before) !== 'failed';
   recordEnd(context, instance, ended, isNew ? blameFor(context, instance) : 'listed');
-  if (inFlight && instance.state !== 'stopped') updateStartParameters(instance, inFlight, false);
+  if (inFlight && instance.state !== 'stopped') updateStartParameters(instance, inFlight);
   if (judgeResult(ended) !== 'failed') {
     if (inFlight && mayRun(instance)) state.lastNode[resource] ??= node;
     // If probes found two promoted instances, the one that gets a monitor is the one that stays promoted.
@@ -211,14 +209,11 @@ function resumeAfterPackageStop(context: ApplyContext, instance: Instance, { ope
     setMove(state, { resource: top, to: node, from: node });
 }
 
-function updateStartParameters(instance: Instance, operation: OperationInFlight, hasSucceeded: boolean): void {
+function updateStartParameters(instance: Instance, operation: OperationInFlight): void {
   if (instance.state === 'stopped') {
     // The instance does not run with its old parameters, but it may run with the configured ones.
     if (operation.asStarted) sendEvent(instance, 'REPROBE');
-  } else if (mayRun(instance)) {
-    const isReloaded = operation.kind === 'reload' && hasSucceeded;
-    if (instance.startedWith === null || isReloaded) setStartParameters(instance, operation);
-  }
+  } else if (mayRun(instance) && instance.startedWith === null) setStartParameters(instance, operation);
 }
 
 function isManaged({ configuration, state }: ApplyContext, { resource, node }: InstanceKey): boolean {

@@ -2,7 +2,7 @@
  * Renames each clone of a Pacemaker cluster to the ID of its cloned resource, as in Nyx, so that the plans of both can
  * be compared.
  */
-import type { ClusterModel } from './cluster-model.ts';
+import type { ClusterModel } from '../src/index.ts';
 
 const NAMES_OF_RESOURCES: ReadonlySet<string> = new Set(['resource', 'dependent', 'primary', 'first', 'then']);
 
