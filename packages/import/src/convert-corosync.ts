@@ -17,7 +17,6 @@ export interface CorosyncConversion {
   readonly members: ClusterModel['nodes'];
   readonly options: Cib['options'];
   readonly writtenOptions: Cib['writtenOptions'];
-  /** The `<configuration>` element. */
   /** Whether Nyx starts while Corosync and Pacemaker still run. */
   readonly beside: boolean;
   readonly decisions: Decisions;

@@ -1,3 +1,4 @@
+/** Reads constraints from a CIB. References to templates and tags are read as resource sets. */
 import type {
   ColocationConstraint,
   ConstraintRole,
