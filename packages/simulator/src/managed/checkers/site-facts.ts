@@ -20,8 +20,8 @@ interface Instance {
   failures: number;
   /** True if the last promotion has failed. */
   hasFailedPromotion: boolean;
-  /** False if the host has booted since the last failure. Whether that clears the failures depends on the other hosts. */
-  hasFailedSinceBoot: boolean;
+  /** False after a boot or a successful start. Whether the earlier failures still ban the node depends on retries and other hosts. */
+  hasFailedLately: boolean;
 }
 
 export class SiteFacts implements ManagedChecker {
@@ -44,7 +44,7 @@ export class SiteFacts implements ManagedChecker {
     return entryOf(
       entryOf(this.#instances, host, () => new Map<string, Instance>()),
       id,
-      () => ({ isStarted: false, isProbed: false, failures: 0, hasFailedPromotion: false, hasFailedSinceBoot: false }),
+      () => ({ isStarted: false, isProbed: false, failures: 0, hasFailedPromotion: false, hasFailedLately: false }),
     );
   }
 
@@ -55,11 +55,11 @@ export class SiteFacts implements ManagedChecker {
     if (ending === null) return;
     const isFailure = hasFailed(operation, ending);
     if (kind === 'probe') instance.isProbed = true;
-    if (kind === 'start') instance.isStarted = !isFailure;
+    if (kind === 'start') Object.assign(instance, { isStarted: !isFailure, hasFailedLately: isFailure });
     if (kind === 'promote') instance.hasFailedPromotion = isFailure;
     if (!isFailure) return;
     instance.failures += kind === 'start' ? Infinity : 1;
-    instance.hasFailedSinceBoot = true;
+    instance.hasFailedLately = true;
   }
 
   onPowerLoss(host: ManagedHost): void {
@@ -68,14 +68,14 @@ export class SiteFacts implements ManagedChecker {
         isStarted: false,
         isProbed: false,
         hasFailedPromotion: false,
-        hasFailedSinceBoot: false,
+        hasFailedLately: false,
       });
   }
 
   onAnswer(request: OperatorRequest): void {
     if (request.command.type !== 'cleanup' || refusalOf(request) !== null) return;
     for (const instance of [...this.#instances.values()].flatMap((each) => [...each.values()]))
-      Object.assign(instance, { failures: 0, hasFailedPromotion: false, hasFailedSinceBoot: false });
+      Object.assign(instance, { failures: 0, hasFailedPromotion: false, hasFailedLately: false });
   }
 
   isAvailable(host: ManagedHost): boolean {
@@ -114,14 +114,14 @@ export class SiteFacts implements ManagedChecker {
 
   /**
    * Returns how many leading parts of the service the host could run, whatever other services run there. `most` and
-   * `least` differ in the failures that a boot may have cleared.
+   * `least` differ in the failures that a boot may have cleared, or a retry waived.
    */
   reach(service: SiteService, host: ManagedHost, bound: 'most' | 'least'): number {
     if (!this.isAvailable(host) || !service.volumes.every((each) => this.allowsPromotion(host, each))) return 0;
     return leadingParts(service, (id) => {
-      const { failures, hasFailedSinceBoot } = this.instance(host, id);
+      const { failures, hasFailedLately } = this.instance(host, id);
       const isBanned = failures >= (placedOn(host, id)?.meta.migrationThreshold ?? Infinity);
-      return this.runs(host, id) || !isBanned || (bound === 'most' && !hasFailedSinceBoot);
+      return this.runs(host, id) || !isBanned || (bound === 'most' && !hasFailedLately);
     });
   }
 
