@@ -9,6 +9,6 @@ edits:
   # The scheduler would also keep them in place.
   - file: packages/scheduler/src/place/retries.ts
     find: |
-      attempts.length > 0
+      attempts.length > 0 ||
     replace: |
-      false
+      false &&

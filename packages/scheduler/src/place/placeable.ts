@@ -35,6 +35,8 @@ export interface Promotable {
   readonly ratings: ReadonlyMap<Unit, readonly PromotionRating[]>;
   /** The nodes on which the latest promotion has failed. They get the role only if the service has no other node. */
   readonly failedOn: ReadonlySet<PlacementNode>;
+  /** The nodes on which a promotion is a retry, even below the threshold: it has failed wherever it is possible. */
+  readonly retriedOn: readonly PlacementNode[];
 }
 
 /** Members that get one node together. Each runs only if those before it do. */

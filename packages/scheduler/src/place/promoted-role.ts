@@ -4,6 +4,7 @@
  */
 
 import type { Location } from '../compile/locations.ts';
+import { stripInstance } from '../model/names.ts';
 import { addScores, INFINITY } from '../model/score.ts';
 import type { Ban, Preference } from '../plan/comparison.ts';
 import { type Placeable, type PlacementNode, type PromotionRating, sumOf, type Unit } from './placeable.ts';
@@ -20,18 +21,23 @@ export function promotedRole(facts: Facts, clone: ResourcePlaceable): Placeable 
   const ratings = new Map(
     clone.units.map((instance) => [instance, facts.nodes.map((node) => ratingOf(facts, instance, node, inDoubt))]),
   );
-  const failedOn = facts.nodes.filter(
-    (node) =>
-      clone.units.some(({ members }) => members.some(({ observed }) => observed.failedOn.promote.has(node.name))) &&
-      !clone.units.some((instance) => promotedOn(instance, false).includes(node)),
+  const failed: readonly PlacementNode[] = facts.nodes.filter(({ name }) =>
+    clone.units.some(({ members }) => members.some(({ observed }) => observed.failedOn.promote.has(name))),
   );
+  const failedOn = failed.filter((node) => !clone.units.some((instance) => promotedOn(instance, false).includes(node)));
+  const isUntried = (node: PlacementNode): boolean =>
+    !failed.includes(node) && [...ratings.values()].some((each) => each[node.index]?.bans.length === 0);
+  const isRetried =
+    failed.length > 0 &&
+    !clone.units.some((each) => isProvenPrimary(facts.model, each)) &&
+    !facts.nodes.some(isUntried);
   return {
     id: clone.id,
     units: promotionsOf(clone, Math.min(settings.promoted, clone.units.length)),
     perNode: settings.promotedPerNode,
     parts: [{ id: clone.id, priority: clone.parts[0]?.priority ?? 0 }],
     critical: 1,
-    promotes: { clone, ratings, failedOn: new Set(failedOn) },
+    promotes: { clone, ratings, failedOn: new Set(failedOn), retriedOn: isRetried ? failed : [] },
   };
 }
 
@@ -47,6 +53,14 @@ const promotedOn = ({ members }: ResourceUnit, orInDoubt: boolean): readonly Pla
     ),
   ),
 ];
+
+/** The observation assumes that a promotion in flight succeeds. */
+const isProvenPrimary = ({ inFlight }: Facts['model'], instance: ResourceUnit): boolean =>
+  promotedOn(instance, false).length > 0 &&
+  !inFlight.some(
+    ({ kind, resource }) =>
+      kind === 'promote' && instance.members.some(({ slot }) => slot.primitive.id === stripInstance(resource ?? '')),
+  );
 
 /** True if the instance is promoted on the node, even if it has failed there, and nothing has tried to demote it. */
 const holdsRole = (instance: ResourceUnit, node: PlacementNode): boolean =>

@@ -16,13 +16,15 @@ export function retriesOf({ attempts = [] }: ClusterModel, { placeables, links }
   const retries = new Map<Placeable, ReadonlyMap<string, string>>();
   const attemptsOf = Map.groupBy(attempts, ({ resource }) => stripInstance(resource));
   // Primaries come first, so one pass reaches all dependents.
-  for (const placeable of attempts.length > 0 ? placeables : []) {
+  const hasAny = attempts.length > 0 || placeables.some(({ promotes }) => promotes?.retriedOn.length);
+  for (const placeable of hasAny ? placeables : []) {
     const { parts } = placeable.promotes?.clone ?? placeable;
     const own = parts.flatMap(({ id }) =>
       (attemptsOf.get(id) ?? [])
         .filter(({ operation }) => operation === (placeable.promotes ? 'promote' : 'start'))
         .map(({ node }) => [node, id] as const),
     );
+    for (const { name } of placeable.promotes?.retriedOn ?? []) own.push([name, parts[0]?.id ?? placeable.id]);
     const needed = links
       .toPrimaries(placeable)
       .filter(isNeed)
