@@ -92,19 +92,21 @@ function submit(basis: DryRunBasis, context: ApplyContext, command: ClusterComma
     command,
     context,
   );
-  if (refusal) return withPlacementReason(refusal, command, modelOf(context, basis.quorate), context);
+  if (refusal) return withPlacementReason(refusal, command, context, basis.quorate);
   applyCommand(context, { type: 'command', commandId: 'dry-run', command, requester });
   return context.consequences.find((each) => each.type === 'refused')?.refusal ?? null;
 }
 
 /** Adds to the refusal of a move the root cause that keeps the resource off its destination, or else off each other node. */
-function withPlacementReason(
+export function withPlacementReason(
   refusal: Refusal,
   command: ClusterCommand,
-  model: ClusterModel | null,
-  { configuration }: ApplyContext,
+  context: ApplyContext,
+  quorate: boolean,
 ): Refusal {
   if (refusal.code !== 'NYX_CLUSTER_MOVE_REFUSED' || command.type !== 'move') return refusal;
+  const { configuration } = context;
+  const model = modelOf(context, quorate);
   if (!model || !configuration) return refusal;
   const [placed] = primitivesNamed(configuration, command.resource);
   const role = placed?.clone?.promotion ? 'Promoted' : null;

@@ -155,18 +155,37 @@ function partsAtStake({ configuration }: View, { placed }: Move): ReadonlySet<st
   return new Set([...own, ...partsOfUsers(configuration, moving)]);
 }
 
-/** The plan that follows the move is unknown while other work is in progress. */
 function returnRefusal(view: View, move: Move, { first, plan, afterward }: Forecast): Obstacle | null {
-  if (!view.state.settled || !afterward) return null;
+  if (!afterward) return null;
   const later = view.environment.schedule(withEqualScores(afterward, first.plan));
   const places = placesIn(view, move, plan);
   const elsewhere = placesIn(view, move, later).find((node) => !places.includes(node));
   if (elsewhere === undefined) return null;
   const { resource } = move;
+  const needy = neederOf(view, move, later, places);
+  if (needy !== undefined)
+    return {
+      message: t`${resource} would not stay on ${listed(places)}: it would move to ${elsewhere} immediately, because ${needy} cannot run otherwise`,
+      remedy: t`To see what keeps ${needy} off ${elsewhere}, run: [[nyxctl why ${needy} ${elsewhere}]]`,
+    };
+  if (isPromotable(move))
+    return {
+      message: t`${resource} would not stay promoted on ${listed(places)}: the preference for ${elsewhere} outweighs the stickiness of its dependents, so it would move there immediately`,
+      remedy: t`Lower the preference for ${elsewhere}, or raise the stickiness of a resource that is colocated with the promoted role. To see the scores, run: [[nyxctl why ${resource} --scores]]`,
+    };
   return {
     message: t`${resource} would not stay on ${listed(places)}: its preference for ${elsewhere} outweighs its stickiness, so it would move there immediately`,
     remedy: t`Raise its stickiness, or lower its preference for ${elsewhere}. To see the scores, run: [[nyxctl why ${resource} --scores]]`,
   };
+}
+
+/** Returns the separated resource for which the plan takes the moved service off these nodes. */
+function neederOf(view: View, move: Move, { assignment }: Schedule, nodes: readonly string[]): string | undefined {
+  const parts = partsAtStake(view, move);
+  return assignment.resources
+    .filter(({ top }) => parts.has(top))
+    .flatMap(({ candidates, promotion }) => [...candidates, ...(promotion ? [promotion] : [])])
+    .find(({ node, lostBy }) => nodes.includes(node) && lostBy?.criterion === 'others')?.lostBy?.resource;
 }
 
 /**

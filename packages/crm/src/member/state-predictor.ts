@@ -29,7 +29,7 @@ import { findInstance, type OperationInFlight } from '../replicated/state/instan
 import { isoTime } from '../replicated/state/writer.ts';
 import type { Refusal } from '../reporting/refusals.ts';
 import { clusterModel } from '../scheduling/cluster-model.ts';
-import { contextOf, type DryRunBasis } from './dry-run.ts';
+import { contextOf, type DryRunBasis, withPlacementReason } from './dry-run.ts';
 import { moveRefusal } from './move-refusal.ts';
 import { finish, type Prediction, predictedPlans } from './predicted-plans.ts';
 
@@ -109,8 +109,13 @@ function assumeEvent(prediction: Prediction, event: AssumedEvent): void {
       const { resource, node = null } = event;
       return request(decideCleanup(context, { type: 'cleanup', resource, node, acceptDataLoss: true }));
     }
-    case 'move':
-      return request(moveRefusal(prediction, event.resource, event.node) ?? decideMove(context, event));
+    case 'move': {
+      const command = { type: 'move', resource: event.resource, node: event.node } as const;
+      const refusal = moveRefusal(prediction, event.resource, event.node);
+      return request(
+        refusal ? withPlacementReason(refusal, command, prediction, prediction.quorate) : decideMove(context, event),
+      );
+    }
     default:
       return assertNever(event, 'unhandled assumption');
   }

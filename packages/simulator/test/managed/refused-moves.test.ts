@@ -128,3 +128,28 @@ it('a move is refused if a later plan would undo it, after an agent has set its 
   scene.settle();
   expect(refused('site', 'node-2').message).toContain('cannot move site to node-2');
 });
+
+/** Adds a service that is separated from `mail`, and `slow`, which no constraint names. */
+const withNeighbors = (text: string): string =>
+  text.replace('constraints:', `  batch: { ${DUMMY} }\n  slow: { ${DUMMY} }\nconstraints:`);
+
+it('a move that would be undone is also refused while other work is in progress', () => {
+  const { scene } = started(['locate: mail, prefer: node-1, score: 500'], withNeighbors);
+  scene.ask('node-1', { type: 'restart', resource: 'slow' });
+  expect(scene.core('node-1').state.settled).toBe(false);
+  const { refusal } = scene.ask('node-1', { type: 'move', resource: 'mail', node: 'node-2' });
+  expect(refusal?.message).toContain('mail would not stay on node-2');
+});
+
+it('a move that would be undone to make room names the resource that needs the node', () => {
+  const { refused } = started(
+    ['separate: batch, from: mail', 'locate: batch, avoid: node-1, score: must'],
+    withNeighbors,
+  );
+  expect(refused('mail', 'node-2').message).toContain('because batch cannot run otherwise');
+});
+
+it('the refusal for a promoted role advises the stickiness of its dependents, because the role has none', () => {
+  const { refused } = started(['locate: promoted data, prefer: node-1, score: 5000']);
+  expect(refused('data', 'node-2').remedy).toContain('a resource that is colocated with the promoted role');
+});
