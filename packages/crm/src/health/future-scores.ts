@@ -35,7 +35,7 @@ export function planWithFutureScores(
   const isPromoted = (each: Schedule, clone: string): boolean =>
     instancesOf(each, clone).some(({ nextRole }) => nextRole === 'Promoted');
   const unscored = placedPrimitives(configuration)
-    .filter((placed) => placed.clone?.promotion && !disks.has(topLevelOf(placed)))
+    .filter((placed) => placed.clone?.promotion?.hasScores && !disks.has(topLevelOf(placed)))
     .filter((placed) => !isPromoted(plan, topLevelOf(placed)))
     .flatMap((placed) => {
       const [resource, attribute] = [topLevelOf(placed), `master-${placed.primitive.id}`];

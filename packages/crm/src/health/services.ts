@@ -235,7 +235,13 @@ export function assessResources(view: ServiceView, model: ClusterModel): Readonl
       all.find(({ is }) => is !== 'up') ??
       all.at(-1) ?? { is: 'stopped' };
     const orderly = health.is === 'down' && !health.isSudden && health.cause?.type;
-    const isInProgress = orderly === 'restarting' || (orderly === 'stopped' && !state.settled);
+    // Work on other resources does not start one that was blocked before.
+    const mayStart = (): boolean =>
+      !members.some(({ primitive }) => findBlocked(state, primitive.id)) ||
+      members.some((placed) =>
+        operationsOf(state, namesInState(configuration, placed)).some(({ kind }) => makesRun(kind)),
+      );
+    const isInProgress = orderly === 'restarting' || (orderly === 'stopped' && !state.settled && mayStart());
     return {
       health,
       isCritical: critical.length > 0,
@@ -615,6 +621,7 @@ function outageCause({ state, configuration }: ServiceView, absence: Absence): O
     type: 'stopped',
     lastNode: record?.name ?? null,
     lastNodeState: record ? unavailability(state, record) : null,
+    ...(!record && placed.clone?.promotion && { unpromoted: placed.primitive.id }),
     startingOn: start?.node ?? null,
     blockedBy: wait?.why ?? null,
     ...(wait?.awaits?.event === 'fencing' && { lostNode: wait.awaits.node }),

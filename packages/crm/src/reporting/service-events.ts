@@ -60,6 +60,8 @@ export type OutageCause = Readonly<
       type: 'stopped';
       lastNode: string | null;
       lastNodeState: UnavailableNode['state'] | null;
+      /** A promotable resource that has had no primary yet. Its replicas may run. */
+      unpromoted?: string;
       startingOn: string | null;
       /** The reason, if the resource is blocked. */
       blockedBy: Phrase | null;
@@ -122,7 +124,8 @@ function describeFailedOperation({
 type StopCause = Extract<OutageCause, { type: 'stopped' }>;
 
 /** An alert names only the service and not its parts, so a plural pronoun would have nothing to refer to. */
-function describeLastNode({ lastNode: node, lastNodeState: state }: StopCause, isOne: boolean): string {
+function describeLastNode({ lastNode: node, lastNodeState: state, unpromoted }: StopCause, isOne: boolean): string {
+  if (unpromoted) return t`${unpromoted} has never been promoted.`;
   if (node === null) return isOne ? t`It has never been started.` : t`The resources have never been started.`;
   if (state === null) return isOne ? t`It was running on ${node}.` : t`The resources were running on ${node}.`;
   const obstacle = describeUnavailable({ node, state });

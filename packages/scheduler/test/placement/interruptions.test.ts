@@ -366,6 +366,11 @@ it.each([
   ['the move of ip to n1 waits for the start of server on n1', FAILBACK, 'ip'],
   ['the move of ip to n1 waits for the probe of ip on n1', unprobed(PREFERRING, 'n1'), 'ip'],
   ['the move of w to n2 waits for the promotion score of m on n2', REPLICA_RUNS, 'mail'],
+  [
+    'the move of db to n1 waits for the start of db on n1',
+    { resources: [promotable('db')], now: '| db*', scores: { db: [500, 5] } },
+    'db',
+  ],
 ])('why says that %s', (sentence, sketch, resource) => {
   expect(why(modelOf(sketch), resource).reasons[0]?.sentence).toBe(sentence);
 });
@@ -381,6 +386,8 @@ const VOLUME_ON_N2 = {
   constraints: [colocate('web', 'promoted w'), separate('mail', 'web')],
 };
 
+const FAILED_TWICE = { ...VOLUME_ON_N2, more: failed('w', 'promote', 'n1', 'n2') };
+
 check('a retry', [
   ['attracts no prerequisite', { ...ONLY_ON_N2, more: retrying('web', 'start', 'n2') }, 'db |'],
   ['unlike an ordinary start', ONLY_ON_N2, '| db web'],
@@ -392,6 +399,12 @@ check('a retry', [
   [
     'displaces nothing through its dependents',
     { ...VOLUME_ON_N2, more: retrying('w', 'promote', 'n2') },
+    'w | w* mail',
+  ],
+  ['nor does a promotion that has failed below the threshold', FAILED_TWICE, 'w | w* mail'],
+  [
+    'also while it is in progress',
+    { ...FAILED_TWICE, more: { ...FAILED_TWICE.more, inFlight: [{ kind: 'promote', resource: 'w', node: 'n2' }] } },
     'w | w* mail',
   ],
   ['until it has succeeded', { ...VOLUME_ON_N2, now: 'w | w* mail' }, 'w mail | w* web'],

@@ -8,6 +8,7 @@
 import { type ClusterConfiguration, primitiveOf, serviceLayout, topLevelOf, withoutNumber } from '@nyx/config';
 import type { StoredEntry } from '../../reporting/catalog.ts';
 import type { ChangedAttributes, PlanAnnouncement } from '../../reporting/plan-events.ts';
+import { relatedTo } from '../rules/removal.ts';
 import { AVOIDED, UNREACHED } from '../state/agent-attributes.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import { isUnfit } from '../state/fitness.ts';
@@ -79,15 +80,28 @@ export function noteDecided(state: ClusterState, configuration: ClusterConfigura
   // Several faults can arrive between two plans, and only the last is the trigger.
   const faults = entriesAfter(state, seqAt(state, 'announced-trigger') ?? lastSettledSeq(state)).filter(isFault);
   const faultsOf = Map.groupBy(faults, ({ resource }) => serviceOf(configuration, resource));
-  const origin = originOf(state, seqAt(state, 'trigger'));
+  const originFor = explanationsOf(state, configuration, originOf(state, seqAt(state, 'trigger')));
   for (const [service, steps] of Map.groupBy(plan.steps, ({ resource }) => serviceOf(configuration, resource))) {
     if (service === null || known.has(service)) continue;
     const ofNode = faultsOf.get(null)?.find(({ node }) => steps.some(({ from }) => from === node));
     const [ofService] = faultsOf.get(service) ?? [];
     const own = ofNode && ofNode.seq < (ofService?.seq ?? Infinity) ? ofNode : ofService;
     const wasRunning = steps.some(({ from, action }) => from !== null && !['start', 'promote'].includes(action));
-    work.changes.push({ service, causeSeq: own ? originOf(state, own.seq) : origin, wasRunning });
+    work.changes.push({ service, causeSeq: own ? originOf(state, own.seq) : originFor(service, steps), wasRunning });
   }
+}
+
+/**
+ * Returns a function that gives `origin` as the cause of a top-level resource's steps. A move that has waited for its destination can
+ * follow the failure of an unrelated resource on another node. Its cause is then the last command or arrival of a node.
+ */
+function explanationsOf(state: ClusterState, configuration: ClusterConfiguration, origin: number | null) {
+  const failure = findEntry(state, origin);
+  if (failure?.kind !== 'failure' || failure.resource === null) return () => origin;
+  const related = relatedTo(configuration, [withoutNumber(failure.resource)]);
+  const earlier = entriesOfKind(state, 'command', 'configuration', 'node-joined').at(-1)?.seq ?? null;
+  return (service: string, steps: PlanAnnouncement['steps']): number | null =>
+    related.has(service) || steps.some(({ from }) => from === null || from === failure.node) ? origin : earlier;
 }
 
 const lastSettledSeq = (state: ClusterState): number =>

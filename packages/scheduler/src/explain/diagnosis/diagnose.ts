@@ -51,12 +51,10 @@ export function diagnose(lookup: PlanIndex, resource: string): Diagnosis {
   const members = lookup.members(resource);
   const ids = new Set(members.map((member) => member.resource));
   const changes = lookup.plan.summary.filter((entry) => entry.resource !== null && ids.has(entry.resource));
-  if (changes.length > 0) {
-    return problemDiagnosis(outcome, whyChanged(lookup, resource));
-  }
-  if (operationInProgress(lookup, members, resource) !== null) return healthyDiagnosis(outcome);
   const top = members[0]?.top ?? resource;
   const waits = whyPostponed(lookup, top);
+  if (changes.length > 0) return problemDiagnosis(outcome, [...waits, ...whyChanged(lookup, resource)]);
+  if (operationInProgress(lookup, members, resource) !== null) return problemDiagnosis(outcome, waits);
   const absent = absentOf(lookup, resource, members);
   if (absent !== null || isPromotedNowhere(lookup, resource, members)) {
     const obstacles = absent === null ? whyPromotedNowhere(lookup, resource) : whyNowhere(lookup, absent);

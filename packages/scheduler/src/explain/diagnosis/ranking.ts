@@ -155,7 +155,7 @@ function byPromotionScore(lookup: PlanIndex, { member, winner, loser }: NodePair
   const scores = [winner, loser].map(({ node, score }) => `${node} ${formatScore(score)}`).join(', ');
   const max = lookup.settings(member.top).promoted;
   const places = listed(plannedNodes(lookup, member.top, 'Promoted'));
-  return plainCause(t`promotion is preferred on ${places} (scores: ${scores}), and promoted is ${max}`, {
+  return plainCause(t`promotion is preferred on ${places} (scores: ${scores}), and the clone allows ${max} promoted`, {
     remedy: moveRemedy(lookup, member, loser.node, 'Promoted'),
     isWeighed: true,
   });

@@ -90,16 +90,24 @@ export function promotionScoreCause(lookup: PlanIndex, { resource }: ResourceAss
       nodes: [node],
       say: (nodes) =>
         t`${clone.id} has promotion-scores: false, and no constraint prefers ${listed(nodes)} for its promoted role`,
-      remedy: remedy({ instructions: t`add a location constraint for the promoted role of ${clone.id}` }),
+      remedy: remedy({ command: `constraint add locate promoted ${clone.id} prefer ${node}` }),
       behind: [],
     };
   }
+  // A recurring monitor is in the plan until its first result.
+  const isStarting = lookup.plan.graph.actions.some(
+    (action) => ['start', 'monitor'].includes(action.kind) && action.resource === resource && action.node === node,
+  );
+  if (isStarting)
+    return plainCause(
+      t`a promotion of ${base} on ${node} waits for its promotion score, because its start or first monitor there has not ended`,
+    );
   const isAnywhere = lookup.model.nodes.some(({ name }) => lookup.attribute(name, attribute) !== null);
   // An agent that is known to set scores withholds them for a reason, so the setting must not be suggested for it.
   const mayNeverScore = !isAnywhere && clone !== null && !setsPromotionScores(clone);
   const setting = remedy({
     ...ask,
-    instructions: t`find out why the agent does not allow promotion (see \`nyxctl logs ${base}\`); only if it never sets promotion scores, set promotion-scores: false under promotable, and add a location constraint for the promoted role`,
+    instructions: t`find out why the agent does not allow promotion (see \`nyxctl logs ${base}\`); only if it never sets promotion scores, run \`nyxctl resource set ${base} promotable.promotion-scores=false\`, and then \`nyxctl constraint add locate promoted ${base} prefer NODE\` for each node that may be promoted`,
   });
   return {
     key: `${base} has no promotion score`,
