@@ -2,15 +2,16 @@
  * Tests what the database agents refuse, what they do with wrong settings, and how they stop a server.
  * `test/namespaces/recipes/recipes.test.ts` runs them with the databases.
  */
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { userInfo } from 'node:os';
+import { join } from 'node:path';
 import { NyxError } from '@nyx/foundation';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { OCF_EXIT } from '../src/core/ocf-exit-code.ts';
 import { DEFAULT_OCF_ROOT } from '../src/io/agent-files.ts';
-import { AgentFixture, isAlive } from './agent-fixture.ts';
+import { AgentFixture, isAlive, until } from './agent-fixture.ts';
 
 type Parameters = Readonly<Record<string, string>>;
 
@@ -31,7 +32,8 @@ const hasDebianAgent = (type: string): boolean => existsSync(`${DEFAULT_OCF_ROOT
 function agentWith(type: string, parameters: Parameters, ocfRoot = DEFAULT_OCF_ROOT) {
   const environment = { HA_SBIN_DIR: fixture.directory, HA_RSCTMP: fixture.directory };
   const { executor } = fixture.agents({ ocfRoots: [ocfRoot], environment });
-  return (action: string) => executor.execute(fixture.request(type, action, { agent: `ocf:nyx:${type}`, parameters }));
+  return (action: string, timeoutMs = 20_000) =>
+    executor.execute(fixture.request(type, action, { agent: `ocf:nyx:${type}`, parameters, timeoutMs }));
 }
 
 async function expectRefusal(run: ReturnType<typeof agentWith>, exitCode: number, reason: string): Promise<void> {
@@ -116,6 +118,62 @@ describe('a stop', () => {
     expect(await stop('redis')).toMatchObject({ exitCode: OCF_EXIT.success });
     expect(isAlive(pid)).toBe(false);
   });
+});
+
+test.runIf(hasDebianAgent('mariadb'))(
+  'the rebuild of MariaDB ends a temporary server that never answers, and removes its files',
+  { timeout: 60_000 },
+  async () => {
+    const datadir = fixture.path('data');
+    mkdirSync(datadir);
+    fixture.program('mariadb', 'echo 0');
+    fixture.program('mariadb-install-db', 'true');
+    const binary = fixture.program('server', `echo $$ >${fixture.path('started')}; exec sleep infinity`);
+    await agentWith('mariadb', { ...settings(REQUIRED.mariadb), datadir, binary })('monitor', 5000);
+    const { status, stderr } = spawnSync(join(import.meta.dirname, '../programs/rebuild-replica'), ['res'], {
+      env: { PATH: process.env.PATH, HA_RSCTMP: fixture.directory },
+      encoding: 'utf8',
+      timeout: 50_000,
+    });
+    expect({ status, stderr }).toEqual({ status: 1, stderr: expect.stringMatching(/did not start.*is unchanged/s) });
+    expect([isAlive(Number(fixture.read('started'))), existsSync(`${datadir}.new`)]).toEqual([false, false]);
+  },
+);
+
+// Only root can run a program as the database's user.
+describe.runIf(process.getuid?.() === 0)('the first start in a cluster', () => {
+  /** Runs the start on a cluster without a record of a primary. The peer has described its data as `theirs`. */
+  function start(type: string, parameters: Parameters, theirs: string) {
+    fixture.program('crm_node', "printf '1 nyx-primary member\\n2 peer member\\n'");
+    fixture.program('crm_attribute', `[[ $* == *'res-data --quiet --node peer' ]] && echo '${theirs}'`);
+    return agentWith(type, parameters)('start');
+  }
+
+  test.runIf(hasDebianAgent('pgsqlms')).each([
+    ['leaves an original and its copy to PAF', 'unused copy of system 7: timeline 1', false],
+    ['needs a choice between two originals', 'unused original of system 7: no readable WAL', true],
+    ['needs a choice if the copy is of another database', 'unused copy of system 8: timeline 1', true],
+  ])('of PostgreSQL %s', async (_, theirs, needsChoice) => {
+    for (const file of ['pg_ctl', 'postgresql.conf', 'PG_VERSION']) writeFileSync(fixture.path(file), '15\n');
+    fixture.program('pg_controldata', 'echo Database cluster state: shut down; echo Database system identifier: 7');
+    const { exitCode } = await start('pgsqlms', { ...settings(REQUIRED.pgsqlms), system_user: 'root' }, theirs);
+    expect(exitCode === 91).toBe(needsChoice);
+  });
+
+  test.runIf(hasDebianAgent('redis') && existsSync('/usr/bin/redis-server'))(
+    'of Redis is refused if the server would overwrite the only snapshot',
+    async () => {
+      const [config, socket] = [fixture.path('config'), fixture.path('socket')];
+      writeFileSync(config, `dir ${fixture.directory}\ndbfilename dump.rdb\nappendonly yes\n`);
+      const server = spawn('redis-server', [config, '--appendonly', 'no', '--port', '0', '--unixsocket', socket]);
+      onTestFinished(() => void server.kill('SIGKILL'));
+      await until('Redis listens', () => existsSync(socket));
+      execFileSync('redis-cli', ['-s', socket], { input: 'SET key value\nSHUTDOWN SAVE\n', stdio: 'pipe' });
+      await once(server, 'exit');
+      const parameters = { config, rundir: fixture.directory, user: 'root', bin: '/nonexistent' };
+      expect((await start('redis', parameters, 'unused')).exitReason).toContain('would ignore the keys');
+    },
+  );
 });
 
 describe.runIf(hasDebianAgent('pgsqlms'))('ocf:nyx:pgsqlms with PAF', () => {

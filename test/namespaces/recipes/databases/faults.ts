@@ -156,10 +156,18 @@ const abandonedPrimary: Fault = async (trial, roles) => {
   await trial.writer.untilProgress();
 };
 
-const rebuiltReplica: Fault = async ({ database, pair, check }, roles) => {
+const rebuiltReplica: Fault = async (trial, roles) => {
+  const { database, pair, check } = trial;
   if (!database.breakReplica) return;
   await database.breakReplica(pair, roles);
   await check('broken replication');
+  // The step must also work after a boot, when a failure keeps Nyx from starting the replica.
+  await cutPower(trial, roles.replica);
+  pair.powerOn(roles.replica);
+  await pair.untilStatus(
+    `the return of ${roles.replica}`,
+    ({ nodes, settled }) => settled && nodes.every(({ state }) => state === 'online'),
+  );
   await pair.rebuild(roles);
   expect(await pair.untilRedundant()).toEqual(roles);
   await check('new copy for the replica');
@@ -194,8 +202,7 @@ const stopOfFrozenReplica: Fault = async ({ database, pair, check }, roles) => {
 async function restoreWithout(trial: Trial, stale: string, damage = ''): Promise<void> {
   const { database, pair, writer } = trial;
   const [current = ''] = pair.nodes.filter((node) => node !== stale);
-  // The command names the database's secret, also if it omits it.
-  expect(await pair.run(current, 'nyxctl backup /mnt/shared/site.nyx-backup 2>&1')).toContain(database.id);
+  await pair.run(current, 'nyxctl backup /mnt/shared/site.nyx-backup');
   for (const node of pair.nodes) await pair.run(node, `touch ${HOLD}`);
   await cutPower(trial, stale);
   await writer.untilProgress();

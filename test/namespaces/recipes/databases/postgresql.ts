@@ -12,6 +12,16 @@ CREATE DATABASE application OWNER application;
 SET ROLE application;
 CREATE TABLE written (n int PRIMARY KEY);`;
 
+/** Has the effect of more writes than `wal_keep_size`. */
+const REMOVE_WAL = `ALTER SYSTEM SET wal_keep_size = 0;
+SELECT pg_reload_conf();
+${'CHECKPOINT; SELECT pg_switch_wal();\n'.repeat(3)}CHECKPOINT;
+ALTER SYSTEM RESET wal_keep_size;
+SELECT pg_reload_conf();`;
+
+const asSuperuser = (statements: string): string =>
+  `runuser -u postgres -- psql -v ON_ERROR_STOP=1 <<'END'\n${statements}\nEND`;
+
 export const postgresql: Database = {
   id: 'postgresql',
   write: `sed 's/.*/INSERT INTO written VALUES (&) RETURNING n;/' | ${CLIENT}`,
@@ -30,7 +40,7 @@ export const postgresql: Database = {
     const [stop = ''] = pair.recipe.text.match(/pg_ctlcluster \d+ main stop/) ?? [];
     for (const node of pair.nodes) await pair.runBlock(node, 'pg_hba.conf');
     await pair.runBlock(first, 'CREATE ROLE');
-    await pair.run(first, `runuser -u postgres -- psql -v ON_ERROR_STOP=1 <<'END'\n${APPLICATION}\nEND`);
+    await pair.run(first, asSuperuser(APPLICATION));
     await pair.runBlock(second, 'PRIMARY', { PRIMARY: first });
     await pair.runLine(first, stop);
   },
@@ -48,4 +58,23 @@ export const postgresql: Database = {
   },
 
   rejoin: (pair, roles) => pair.rebuild(roles),
+
+  async breakReplica(pair, { primary, replica }) {
+    const untilRebuildFor = (reason: string) =>
+      pair.untilStatus(
+        `the rebuild as the step for: ${reason}`,
+        ({ settled, verdict }) =>
+          settled &&
+          verdict.problems.some(
+            (each) => JSON.stringify(each).includes(reason) && each.nextStep?.text.includes('rebuild-replica'),
+          ),
+      );
+    await pair.run(replica, `nyxctl standby ${replica} --yes`);
+    await pair.run(primary, asSuperuser(REMOVE_WAL));
+    // This command and the cleanup report the failed start.
+    await pair.ask(replica, `nyxctl unstandby ${replica}`);
+    await untilRebuildFor('cannot stream');
+    await pair.ask(replica, 'truncate -s 0 /var/lib/postgresql/*/main/global/pg_control; nyxctl cleanup');
+    await untilRebuildFor('does not start');
+  },
 };
