@@ -33,7 +33,9 @@ describe.skipIf(!canRunSoftware || skipReasonForSystemd() !== null)('the recipe 
   beforeAll(async () => {
     const { first } = site();
     cluster = await startOnHosts(site(), '', '');
-    await installSoftware(site(), page);
+    // A standard installation of Debian has logrotate, but the small root of a release does not.
+    const logrotate = 'command -v logrotate || apt install --no-install-recommends logrotate';
+    await installSoftware(site(), { ...page, installation: `${page.installation}\n${logrotate}` });
     for (const host of site().hosts) await host.must('hostname >/var/www/html/index.html');
     await untilStatus(cluster, first, 'both hosts online', ({ nodes }) =>
       nodes.every(({ state }) => state === 'online'),
