@@ -108,6 +108,14 @@ export class DatabasePair {
     this.#watchPower(node);
   }
 
+  /** Runs `request`, which has the cluster power-cycle `node` once. */
+  async powerCycle(node: string, request: () => Promise<unknown>): Promise<void> {
+    this.#cut.add(node);
+    await request();
+    this.#cut.delete(node);
+    this.#watchPower(node);
+  }
+
   /** Runs a shell script and returns its output. Throws if any command fails. */
   run(node: string, script: string): Promise<string> {
     return this.host(node).must(`set -e\n${script}`);

@@ -72,9 +72,9 @@ const switchover: Fault = async ({ database, pair, check }, roles) => {
 };
 
 /** The command waits for redundancy, so it suits only a database whose old primary returns by itself. */
-const failoverTest: Fault = async ({ database, pair, check }, { replica }) => {
+const failoverTest: Fault = async ({ database, pair, check }, { primary, replica }) => {
   if (database.rejoin) return;
-  await pair.run(replica, 'nyxctl failover test --yes');
+  await pair.powerCycle(primary, () => pair.run(replica, 'nyxctl failover test --yes'));
   expect((await pair.untilRedundant()).primary).toBe(replica);
   await check('failover test');
 };
