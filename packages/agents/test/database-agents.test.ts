@@ -165,10 +165,18 @@ describe.runIf(process.getuid?.() === 0)('the first start in a cluster', () => {
     async () => {
       const [config, socket] = [fixture.path('config'), fixture.path('socket')];
       writeFileSync(config, `dir ${fixture.directory}\ndbfilename dump.rdb\nappendonly yes\n`);
-      const server = spawn('redis-server', [config, '--appendonly', 'no', '--port', '0', '--unixsocket', socket]);
+      const server = spawn('/usr/bin/redis-server', [
+        config,
+        '--appendonly',
+        'no',
+        '--port',
+        '0',
+        '--unixsocket',
+        socket,
+      ]);
       onTestFinished(() => void server.kill('SIGKILL'));
       await until('Redis listens', () => existsSync(socket));
-      execFileSync('redis-cli', ['-s', socket], { input: 'SET key value\nSHUTDOWN SAVE\n', stdio: 'pipe' });
+      execFileSync('/usr/bin/redis-cli', ['-s', socket], { input: 'SET key value\nSHUTDOWN SAVE\n', stdio: 'pipe' });
       await once(server, 'exit');
       const parameters = { config, rundir: fixture.directory, user: 'root', bin: '/nonexistent' };
       expect((await start('redis', parameters, 'unused')).exitReason).toContain('would ignore the keys');
