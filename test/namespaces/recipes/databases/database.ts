@@ -23,6 +23,8 @@ export interface Database {
   readonly kill: string;
   /** A shell script that makes a replica receive writes without applying them, for about 15 s. It returns at once. */
   readonly delayReplica?: string;
+  /** True if a replica connects to the primary's node by name, and its start succeeds without that connection. */
+  readonly startsUnconnected?: boolean;
   /** Makes the replacements that the page asks for on Debian 13. */
   onDebian13?(page: string): string;
   /** A shell script that leaves a stopped node with the data of a new installation. */

@@ -116,6 +116,21 @@ const primaryKilledAlone: Fault = async (trial, roles) => {
   expect(await pair.untilRedundant()).toEqual(roles);
 };
 
+const primaryKilledBeforeReplicaConnects: Fault = async (trial, roles) => {
+  const { database, pair, writer, check } = trial;
+  if (!database.startsUnconnected) return;
+  const { primary, replica } = roles;
+  const route = `unreachable $(getent hosts ${primary} | cut -d ' ' -f 1)`;
+  await pair.run(replica, `nyxctl standby ${replica} --yes; ip route add ${route}`);
+  await writer.untilProgress();
+  await pair.run(replica, `nyxctl unstandby ${replica}`);
+  await pair.untilRunning(replica);
+  await crash(trial, primary);
+  await pair.run(replica, `ip route del ${route}`);
+  await check('primary killed before the returning replica has connected');
+  expect(await pair.untilRedundant()).toEqual(roles);
+};
+
 /** After a failover the old primary is the stale node, and its own disk says that it is the primary. */
 const staleNodeBootsFirst: Fault = async (trial, { primary: stale, replica: current }) => {
   const { pair } = trial;
@@ -247,6 +262,7 @@ export const SINGLE_FAULTS: readonly Fault[] = [killedPrimary, primaryWithoutPow
  * primary, so that its copy is checked, and runs with the promotion scores that agents set after a cold start.
  */
 export const FURTHER_FAULTS: readonly Fault[] = [
+  primaryKilledBeforeReplicaConnects,
   blackout,
   restoreAfterFailover,
   restoreWithEmptyHost,

@@ -30,6 +30,7 @@ export const mariadb: Database = {
   read: `${CLIENT} -e 'SELECT n FROM written'`,
   kill: 'kill -KILL "$(cat /run/mysqld/mysqld.pid)"',
   delayReplica: `mariadb -e 'LOCK TABLES application.written READ; DO SLEEP(15)' >/dev/null 2>&1 &`,
+  startsUnconnected: true,
 
   async setUp(pair) {
     const [first = '', second = ''] = pair.nodes;
