@@ -37,7 +37,8 @@ const SERVICES = [
 /** These recipes need a kernel of their own. Their programs are in `test/machines`. */
 const IN_GUESTS = [{ id: 'nfs' }];
 const WARM_STANDBY = { id: 'warm-standby' };
-const LONG_DEADLINE_MS = 1_800_000;
+/** Each wait has its own deadline. On a busy machine, all faults of MariaDB together take more than half an hour. */
+const LONG_DEADLINE_MS = 3_600_000;
 const NAMES = [...DATABASES, ...SERVICES, ...IN_GUESTS, WARM_STANDBY].map(({ id }) => id);
 
 const selection = process.env.NYX_TEST_RECIPE || '0';
