@@ -234,18 +234,10 @@ export function assessResources(view: ServiceView, model: ClusterModel): Readonl
       absent[0] ??
       all.find(({ is }) => is !== 'up') ??
       all.at(-1) ?? { is: 'stopped' };
-    const orderly = health.is === 'down' && !health.isSudden && health.cause?.type;
-    // Work on other resources does not start one that was blocked before.
-    const mayStart = (): boolean =>
-      !members.some(({ primitive }) => findBlocked(state, primitive.id)) ||
-      members.some((placed) =>
-        operationsOf(state, namesInState(configuration, placed)).some(({ kind }) => makesRun(kind)),
-      );
-    const isInProgress = orderly === 'restarting' || (orderly === 'stopped' && !state.settled && mayStart());
     return {
       health,
       isCritical: critical.length > 0,
-      isPlanned: isInProgress && !unplanned.has(id),
+      isPlanned: isComingUp(view, members, health) && !unplanned.has(id),
       isNew: isNew && health.is === 'stopped',
       nodes: nodesOf(state, health, activities.get(members[0]?.primitive.id ?? '')),
       stopped: new Map(
@@ -284,6 +276,23 @@ export function assessResources(view: ServiceView, model: ClusterModel): Readonl
     if (own && usersOf.get(id)?.every((user) => all.get(user)?.fault)) all.set(id, asServed(own, placesOf(id)));
   }
   return all;
+}
+
+/** Whether the members are down only until a start or restart in progress has ended. */
+function isComingUp(
+  { state, configuration }: ServiceView,
+  members: readonly PlacedPrimitive[],
+  health: ServiceHealth,
+): boolean {
+  const orderly = health.is === 'down' && !health.isSudden && health.cause?.type;
+  if (orderly !== 'stopped' || state.settled) return orderly === 'restarting';
+  // Work on other resources does not start one that was blocked before.
+  return (
+    !members.some(({ primitive }) => findBlocked(state, primitive.id)) ||
+    members.some((placed) =>
+      operationsOf(state, namesInState(configuration, placed)).some(({ kind }) => makesRun(kind)),
+    )
+  );
 }
 
 function asServed(assessment: ResourceAssessment, nodes: readonly string[]): ResourceAssessment {
