@@ -45,9 +45,11 @@ export function awaitsReprobe(
   // The second plan is made only if it is needed.
   let unchanged: Schedule | null = null;
   return ({ kind, recordedAs, node }) => {
-    // A resource that has to start anyway does not wait for a better node to return.
-    const isOnAnyNode = kind === 'start' || kind === 'promote';
-    if (!isOnAnyNode && !ENDING_KINDS.includes(kind)) return false;
+    const begins = kind === 'start' || kind === 'promote';
+    if (!begins && !ENDING_KINDS.includes(kind)) return false;
+    // A resource that has to start anyway does not wait for a better node to return. It does wait for a probe,
+    // which may find its place taken.
+    const isOnAnyNode = begins && probed.length === 0;
     unchanged ??= schedule(assumingUnchanged({ ...model, nodes }, state, probed));
     return !actionsFor(unchanged.graph.actions, recordedAs).some(
       (other) => other.kind === kind && (isOnAnyNode || other.node === node),
