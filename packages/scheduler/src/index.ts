@@ -19,7 +19,7 @@ export { type Faults, modelPredictor, type Predictor } from './explain/predictor
 export type * from './explain/reasons.ts';
 export * from './explain/simulate.ts';
 export { whatIf } from './explain/what-if.ts';
-export { why, whyNot } from './explain/why.ts';
+export { rootCause, why, whyNot } from './explain/why.ts';
 export { configuredIntervalMs, operationWords, reasonWords } from './explain/words.ts';
 export type { EndedOperation, FailureSelection, OperationHistory, RecordingRules } from './history/record-result.ts';
 export type { ResultMeaning } from './history/result-meaning.ts';

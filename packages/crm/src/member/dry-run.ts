@@ -6,7 +6,7 @@
 
 import { type ClusterConfiguration, floatingAddresses, serviceLayout, withoutNumber } from '@nyx/config';
 import type { ClusterCommand, Requester, Warning } from '@nyx/contract';
-import { joinClauses, t } from '@nyx/foundation';
+import { t } from '@nyx/foundation';
 import {
   type ClusterModel,
   type Consequences,
@@ -15,7 +15,6 @@ import {
   type Planned,
   type Schedule,
   schedule,
-  whyNot,
 } from '@nyx/scheduler';
 import { forecastGates } from '../dc/forecast.ts';
 import type { GateInput } from '../dc/gates.ts';
@@ -23,7 +22,6 @@ import { planWithFutureScores } from '../health/future-scores.ts';
 import { adoptConfiguration, commitProposals } from '../replicated/apply/commands/changes.ts';
 import { recoveryRefusal } from '../replicated/apply/commands/requests.ts';
 import type { ApplyContext, Environment } from '../replicated/apply/context.ts';
-import { primitivesNamed } from '../replicated/apply/names.ts';
 import { applyCommand } from '../replicated/apply-message.ts';
 import { type ClusterState, withCommitted } from '../replicated/state/cluster-state.ts';
 import { withLatestEvents } from '../replicated/state/reporting-data.ts';
@@ -88,36 +86,13 @@ function submit(basis: DryRunBasis, context: ApplyContext, command: ClusterComma
   if (command.type === 'recover' && basis.isWaiting) return recoveryRefusal(context, command.confirm);
   const { state, configuration, environment } = context;
   const refusal = refusalBeforeSending(
-    { ...basis, state, configuration, schedule: environment.schedule, problems: () => [] },
+    { ...basis, state, configuration, schedule: environment.schedule, problems: () => [], findsCauses: true },
     command,
     context,
   );
-  if (refusal) return withPlacementReason(refusal, command, context, basis.quorate);
+  if (refusal) return refusal;
   applyCommand(context, { type: 'command', commandId: 'dry-run', command, requester });
   return context.consequences.find((each) => each.type === 'refused')?.refusal ?? null;
-}
-
-/** Adds to the refusal of a move the root cause that keeps the resource off its destination, or else off each other node. */
-export function withPlacementReason(
-  refusal: Refusal,
-  command: ClusterCommand,
-  context: ApplyContext,
-  quorate: boolean,
-): Refusal {
-  if (refusal.code !== 'NYX_CLUSTER_MOVE_REFUSED' || command.type !== 'move') return refusal;
-  const { configuration } = context;
-  const model = modelOf(context, quorate);
-  if (!model || !configuration) return refusal;
-  const [placed] = primitivesNamed(configuration, command.resource);
-  const role = placed?.clone?.promotion ? 'Promoted' : null;
-  const nodes = command.node ? [command.node] : model.nodes.map(({ name }) => name);
-  const reasons = nodes.flatMap((node) => {
-    const { assigned, reasons: chain } = whyNot(model, command.resource, node, role);
-    // Each reason is followed by its causes. The first one is often a correct colocation, which must not be removed.
-    const root = chain.find(({ depth }, index) => depth >= (chain[index + 1]?.depth ?? 0));
-    return assigned && !command.node ? [] : (root?.sentence ?? []);
-  });
-  return { ...refusal, message: joinClauses([refusal.message, ...new Set(reasons)]) };
 }
 
 /**

@@ -1,9 +1,8 @@
 /** Refuses a move that would miss its destination, leave a part of its service stopped, or be undone at once. */
 
 import { type PlacedPrimitive, partsOfUsers, primitiveOf, serviceLayout, topLevelOf, withoutNumber } from '@nyx/config';
-import { joinSentences, listed, nodeName, resourceId, t } from '@nyx/foundation';
-import type { Planned } from '@nyx/scheduler';
-import { type ClusterModel, parseScore, type Schedule } from '@nyx/scheduler';
+import { joinClauses, joinSentences, listed, nodeName, resourceId, t } from '@nyx/foundation';
+import { type ClusterModel, type Planned, parseScore, rootCause, type Schedule } from '@nyx/scheduler';
 import { INFINITY } from '@nyx/scheduler/replay';
 import { planWithFutureScores } from '../health/future-scores.ts';
 import { decideMove } from '../replicated/apply/commands/requests.ts';
@@ -17,7 +16,7 @@ import { endedResources } from '../scheduling/ended-resources.ts';
 import { type Prediction, predictedPlans } from './predicted-plans.ts';
 import { targetRefusal } from './unfit-refusals.ts';
 
-type View = Omit<Prediction, 'lastSeen'>;
+type View = Omit<Prediction, 'lastSeen'> & { readonly findsCauses: boolean };
 
 interface Move {
   /** As the operator has named it. */
@@ -49,8 +48,8 @@ export function moveRefusal(view: View, resource: string, to: string | null): Re
     0,
     plans.findLastIndex((each) => each.model.constraints.locations.some(({ origin }) => origin?.code === 'move')),
   );
-  const forecast = { first: plans[0], plan: (plans[end] ?? plans[0]).plan, afterward: plans[end + 1]?.model };
-  const { plan } = forecast;
+  const { plan, model: lastModel } = plans[end] ?? plans[0];
+  const forecast = { first: plans[0], plan, afterward: plans[end + 1]?.model };
   const [unfit] =
     to === null ? placesIn(view, move, plan).flatMap((node) => targetRefusal(view.state, node) ?? []) : [];
   if (unfit) return unfit;
@@ -61,7 +60,15 @@ export function moveRefusal(view: View, resource: string, to: string | null): Re
     (each) => 'resource' in outcome && each.resource === outcome.resource,
   )?.from;
   const remedy = joinSentences([...(from ? alternatives(view, move, from) : []), refusal.remedy]);
-  return { code: 'NYX_CLUSTER_MOVE_REFUSED', message: refusal.message, remedy };
+  const nodes = to === null ? lastModel.nodes.map(({ name }) => name).filter((name) => name !== from) : [to];
+  const causes = view.findsCauses && refusal.absent ? rootCauses(view, lastModel, refusal.absent, nodes) : [];
+  return { code: 'NYX_CLUSTER_MOVE_REFUSED', message: joinClauses([refusal.message, ...causes]), remedy };
+}
+
+/** Returns what keeps the resource off each of the nodes, or keeps it unpromoted there. */
+function rootCauses({ configuration }: View, model: ClusterModel, resource: string, nodes: readonly string[]) {
+  const role = primitivesNamed(configuration, resource)[0]?.clone?.promotion ? 'Promoted' : null;
+  return [...new Set(nodes.flatMap((node) => rootCause(model, resource, node, role) ?? []))];
 }
 
 interface Forecast {
@@ -80,7 +87,10 @@ function predict(view: View, changes: Partial<ConfiguredState> = {}): ReturnType
   return predictedPlans({ ...start, state: withLatestEvents(start.state, 0) });
 }
 
-type Obstacle = Required<Omit<Refusal, 'code'>>;
+interface Obstacle extends Required<Omit<Refusal, 'code'>> {
+  /** The resource that would be missing on the destination. */
+  readonly absent?: string | undefined;
+}
 
 const isPromotable = ({ placed }: Move): boolean => placed.clone?.promotion != null;
 
@@ -107,11 +117,11 @@ function missRefusal(view: View, move: Move, plan: Schedule): Obstacle | null {
   const { resource, to } = move;
   const places = placesIn(view, move, plan);
   if (to === null ? places.length > 0 : places.includes(to)) return null;
-  const remedy = detailsOf(move);
-  if (to !== null) return { message: t`cannot move ${resource} to ${to}`, remedy };
+  const details = { remedy: detailsOf(move), absent: resource };
+  if (to !== null) return { message: t`cannot move ${resource} to ${to}`, ...details };
   return isPromotable(move)
-    ? { message: t`cannot move ${resource}: no other node can promote it`, remedy }
-    : { message: t`cannot move ${resource}: no other node can run it`, remedy };
+    ? { message: t`cannot move ${resource}: no other node can promote it`, ...details }
+    : { message: t`cannot move ${resource}: no other node can run it`, ...details };
 }
 
 /** Returns the primitives that run or are promoted before the plan `first`, and on no node after the plan `last`. */
@@ -141,6 +151,7 @@ function stopRefusal(view: View, move: Move, { first, plan }: Forecast): Obstacl
   return {
     message: t`cannot move ${move.resource}: ${listed(ended)} would have no node to run on`,
     remedy: detailsOf({ ...move, to: move.to ?? destination }),
+    absent: ended[0],
   };
 }
 

@@ -29,7 +29,7 @@ import { findInstance, type OperationInFlight } from '../replicated/state/instan
 import { isoTime } from '../replicated/state/writer.ts';
 import type { Refusal } from '../reporting/refusals.ts';
 import { clusterModel } from '../scheduling/cluster-model.ts';
-import { contextOf, type DryRunBasis, withPlacementReason } from './dry-run.ts';
+import { contextOf, type DryRunBasis } from './dry-run.ts';
 import { moveRefusal } from './move-refusal.ts';
 import { finish, type Prediction, predictedPlans } from './predicted-plans.ts';
 
@@ -109,13 +109,10 @@ function assumeEvent(prediction: Prediction, event: AssumedEvent): void {
       const { resource, node = null } = event;
       return request(decideCleanup(context, { type: 'cleanup', resource, node, acceptDataLoss: true }));
     }
-    case 'move': {
-      const command = { type: 'move', resource: event.resource, node: event.node } as const;
-      const refusal = moveRefusal(prediction, event.resource, event.node);
+    case 'move':
       return request(
-        refusal ? withPlacementReason(refusal, command, prediction, prediction.quorate) : decideMove(context, event),
+        moveRefusal({ ...prediction, findsCauses: true }, event.resource, event.node) ?? decideMove(context, event),
       );
-    }
     default:
       return assertNever(event, 'unhandled assumption');
   }

@@ -50,6 +50,8 @@ export interface SubmissionView extends Partition {
   readonly schedule: Environment['schedule'];
   /** Computes the problems of this node's verdict. Only acknowledgments may depend on them. */
   readonly problems: () => readonly HealthProblem[];
+  /** A refused move gets its root cause. That is too slow for the manager's own thread. */
+  readonly findsCauses?: boolean;
 }
 
 type ConfiguredView = SubmissionView & ConfiguredState;
@@ -71,7 +73,7 @@ export function refusalBeforeSending(
   command: ClusterCommand,
   context: ApplyContext,
 ): Refusal | null {
-  const { configuration, quorate } = view;
+  const { configuration, quorate, findsCauses = false } = view;
   const self = context.sender;
   if (!view.ready || !configuration)
     return { code: 'NYX_CLUSTER_NOT_READY', message: t`cannot accept commands yet: ${view.reason}` };
@@ -93,7 +95,7 @@ export function refusalBeforeSending(
   if (command.type === 'acknowledge')
     return acknowledgmentRefusal(guarded(view.state, 'listing the problems', view.problems) ?? [], command.id);
   if (command.type === 'move')
-    return moveRefusal({ ...context, configuration, quorate }, command.resource, command.node);
+    return moveRefusal({ ...context, configuration, quorate, findsCauses }, command.resource, command.node);
   if (command.type === 'test-failover') return failoverTestRefusal(configured, command.node);
   if (command.type === 'measure-fencing') return measurementRefusal(configured, self, command.node);
   return null;

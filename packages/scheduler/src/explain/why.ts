@@ -46,12 +46,27 @@ export function whyNot(
   requireNode(model, node);
   const lookup = indexedPlan(model);
   const members = requireResource(lookup, resource);
-  const assigned = members.some(
-    ({ nextNode, nextRole }) => nextNode === node && nextRole !== 'Stopped' && (role === null || nextRole === role),
-  );
+  const assigned = isAssigned(members, node, role);
   const diagnosis = assigned ? diagnose(lookup, resource) : diagnoseAbsence(lookup, resource, node, role);
   return { ...explained(lookup, resource, diagnosis), node, role, assigned };
 }
+
+/**
+ * Returns one clause for what keeps the resource off the node, or `null` if nothing does. It is the cause behind the first
+ * reason of {@link whyNot}, which itself is often a correct colocation that must not be removed.
+ */
+export function rootCause(model: ClusterModel, resource: string, node: string, role: 'Promoted' | null): string | null {
+  const lookup = indexedPlan(model);
+  if (isAssigned(requireResource(lookup, resource), node, role)) return null;
+  let [cause] = diagnoseAbsence(lookup, resource, node, role).causes;
+  while (cause?.behind[0] && !cause.isRoot) cause = cause.behind[0];
+  return cause?.say(cause.nodes) ?? null;
+}
+
+const isAssigned = (members: readonly ResourceAssignment[], node: string, role: 'Promoted' | null): boolean =>
+  members.some(
+    ({ nextNode, nextRole }) => nextNode === node && nextRole !== 'Stopped' && (role === null || nextRole === role),
+  );
 
 function explained(
   lookup: PlanIndex,

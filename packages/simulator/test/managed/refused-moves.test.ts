@@ -1,6 +1,6 @@
 /** Tests that a move which would interrupt a service in vain is refused with its cause, and with commands that work. */
 import { applyEntryChange } from '@nyx/config/editing';
-import { dryRunCommand, predictRefusal } from '@nyx/crm/core';
+import { dryRunCommand, predictRefusal, statePredictor } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { sharedEnvironment } from '../../src/managed/world/shared-environment.ts';
 import { document } from './documents.ts';
@@ -58,6 +58,13 @@ it.each([
     expect(message).toMatch(new RegExp(`^cannot move [^;]*; constraint 5 bans ${resource} from node-2$`));
     expect(remedy).not.toMatch(/nyxctl (ban|standby)/);
   }
+});
+
+it('what-if refuses a move with the same cause', () => {
+  const cluster = statePredictor(started([banned('page')]).basis(), sharedEnvironment());
+  expect(() => cluster.assume({ edits: [], events: [{ kind: 'move', resource: 'site', node: 'node-2' }] })).toThrow(
+    'constraint 5 bans page from node-2',
+  );
 });
 
 it.each<[string, string, string[], string]>([
@@ -126,7 +133,10 @@ it('a move is refused if a later plan would undo it, after an agent has set its 
   );
   scene.write('node-1', { scope: 'transient', owner: 'node-1', name: 'pingd', value: '1', delayMs: 0 });
   scene.settle();
-  expect(refused('site', 'node-2').message).toContain('cannot move site to node-2');
+  for (const move of MOVES)
+    expect(refused(...move).message).toMatch(
+      /^cannot move [^;]*; constraint 7 bans mail from nodes where attribute pingd/,
+    );
 });
 
 /** Adds a service that is separated from `mail`, and `slow`, which no constraint names. */

@@ -16,6 +16,8 @@ export interface Cause {
   readonly behind: readonly Cause[];
   /** True if the cause applies to every node, so it alone explains why a resource is stopped. */
   readonly isEverywhere?: boolean;
+  /** True if the causes behind it only add details, and would mislead without it. */
+  readonly isRoot?: boolean;
   /** True if the node is allowed but another node has a better score. */
   readonly isOutscored?: boolean;
   /** True if node scores decided the outcome, so they are worth displaying. */

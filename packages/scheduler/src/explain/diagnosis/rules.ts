@@ -181,6 +181,7 @@ export function forbiddingRule(
     remedy: otherValue(lookup, rule.condition, grounds, node),
     behind: [...read].flatMap((attribute) => attributeCauses(lookup, attribute, node)),
     isEverywhere: isTimed,
+    isRoot: true,
   };
 }
 
