@@ -31,4 +31,4 @@ const MEANINGS: Readonly<Record<number, () => string>> = {
 };
 
 /** Returns a human-readable description of an OCF exit code. */
-export const describeOcfExit = (exitCode: number): string => MEANINGS[exitCode]?.() ?? t`unknown exit code ${exitCode}`;
+export const describeOcfExit = (exitCode: number): string => MEANINGS[exitCode]?.() ?? t`exit code ${exitCode}`;
