@@ -29,6 +29,8 @@ export interface Database {
   onDebian13?(page: string): string;
   /** A shell script that leaves a stopped node with the data of a new installation. */
   readonly erase?: string;
+  /** A shell script that gives a stopped former primary more commits than its successor has. */
+  readonly diverge?: string;
   /** Orders the descriptions of the nodes' data as the status says, newest last. Absent if the agent chooses by itself. */
   sortKeyOf?(description: string): string;
   /** Runs the recipe's setup on nodes with fresh packages and its secret, and creates the table for `write`. Adds no resources. */

@@ -230,7 +230,8 @@ async function restoreWithout(trial: Trial, stale: string, damage = ''): Promise
   for (const node of pair.nodes) await pair.run(node, 'nyxctl restore /mnt/shared/site.nyx-backup --yes');
   await choosePrimary(trial);
   expect((await pair.untilPromoted()).primary).toBe(current);
-  await database.rejoin?.(pair, { primary: current, replica: stale });
+  const roles = { primary: current, replica: stale };
+  await (damage === database.diverge ? pair.rebuild(roles) : database.rejoin?.(pair, roles));
   await pair.untilRedundant();
 }
 
@@ -249,6 +250,12 @@ const restoreAfterFailover: Fault = async (trial, { primary }) => {
   await trial.check('restore with a stale former primary');
 };
 
+const restoreAfterDivergence: Fault = async (trial, { primary }) => {
+  if (!trial.database.diverge) return;
+  await restoreWithout(trial, primary, trial.database.diverge);
+  await trial.check('restore with a former primary that has more commits');
+};
+
 const restoreWithEmptyHost: Fault = async (trial, { replica }) => {
   await restoreWithout(trial, replica, trial.database.erase);
   await trial.check('restore with a stale or empty replica');
@@ -265,6 +272,7 @@ export const FURTHER_FAULTS: readonly Fault[] = [
   primaryKilledBeforeReplicaConnects,
   blackout,
   restoreAfterFailover,
+  restoreAfterDivergence,
   restoreWithEmptyHost,
   stopOfFrozenReplica,
   failoverTest,

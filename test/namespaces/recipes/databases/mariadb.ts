@@ -31,6 +31,10 @@ export const mariadb: Database = {
   kill: 'kill -KILL "$(cat /run/mysqld/mysqld.pid)"',
   delayReplica: `mariadb -e 'LOCK TABLES application.written READ; DO SLEEP(15)' >/dev/null 2>&1 &`,
   startsUnconnected: true,
+  diverge: `service mariadb start
+    mariadb -e 'SET GLOBAL innodb_flush_log_at_trx_commit = 0; CREATE TABLE application.unreplicated (n int)'
+    seq 20000 | sed 's/.*/INSERT INTO unreplicated VALUES (&);/' | mariadb application
+    service mariadb stop`,
 
   async setUp(pair) {
     const [first = '', second = ''] = pair.nodes;
