@@ -3,6 +3,7 @@
  * use `@nyx/membership/client`.
  */
 export type * from './contract.ts';
+export { contactLeadMs } from './core/links/contact-tracker.ts';
 export type { LinkedNode, LinkPolicy } from './core/links/links-io.ts';
 export type { SupervisionReport } from './core/supervision/terms.ts';
 export { formatKeyFile, generateKey, readKeyFile, replaceKeyFile } from './io/key-file.ts';

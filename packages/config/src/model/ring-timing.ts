@@ -7,7 +7,7 @@ type Detection = Omit<PeerTiming, 'peer'>;
 /** Extra margin for failure detection on a busy host, which may read replies or set timers late. */
 const SKEW_MARGIN_MS = 100;
 
-/** By how much the ring lets one node's last contact be later than its peer's: see its `contact-tracker.ts`. */
+/** By how much the ring lets one node's last contact be later than its peer's. The daemon's test checks this copy too. */
 const contactLeadMs = ({ heartbeatIntervalMs, suspicionTimeoutMs }: Detection): number =>
   Math.min(suspicionTimeoutMs, 8 * heartbeatIntervalMs);
 

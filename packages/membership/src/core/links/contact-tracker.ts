@@ -13,14 +13,18 @@ const LEAD_INTERVALS = 8;
 
 type Timing = Pick<TimingView, 'heartbeatIntervalMs' | 'suspicionTimeoutMs'>;
 
+/** Returns by how many milliseconds one node's last contact can be later than its peer's. */
+export const contactLeadMs = ({ heartbeatIntervalMs, suspicionTimeoutMs }: Timing): number =>
+  Math.min(suspicionTimeoutMs, LEAD_INTERVALS * heartbeatIntervalMs);
+
 export class ContactTracker {
   readonly #leadMs: number;
   #lastMs: number;
   /** The peer's place in this node's ring during the peer's current session. */
   #peer: 'new' | 'member' | 'removed' = 'new';
 
-  constructor({ heartbeatIntervalMs, suspicionTimeoutMs }: Timing, nowMs: number) {
-    this.#leadMs = Math.min(suspicionTimeoutMs, LEAD_INTERVALS * heartbeatIntervalMs);
+  constructor(timing: Timing, nowMs: number) {
+    this.#leadMs = contactLeadMs(timing);
     this.#lastMs = nowMs;
   }
 
