@@ -69,7 +69,10 @@ function resourceSections(prefix: string, inGroup: object, beside: object): stri
   // A monitor without a role would also run on the promoted instance, and count its crash a second time.
   const monitors = operations({ interval: '11s', role: 'Unpromoted' }, { interval: '10s', role: 'Promoted' });
   const resources = {
-    [data]: { promotable: { notify: true }, primitive: { ...LOGGED_PRIMITIVE, operations: monitors } },
+    [data]: {
+      promotable: { notify: true, 'promotion-scores': false },
+      primitive: { ...LOGGED_PRIMITIVE, operations: monitors },
+    },
     [SERVICE]: {
       group: { [prefix + LOGGED.first]: LOGGED_PRIMITIVE, ...inGroup, [prefix + LOGGED.last]: LOGGED_PRIMITIVE },
     },
@@ -78,7 +81,7 @@ function resourceSections(prefix: string, inGroup: object, beside: object): stri
   const constraints = [
     { colocate: SERVICE, with: `promoted ${data}` },
     { order: [`promote ${data}`, SERVICE] },
-    // The logging agent sets no promotion score.
+    // The logging agent sets no promotion score, so these preferences allow the promotion.
     ...NODES.map((node) => ({ locate: `promoted ${data}`, prefer: node, score: 10 })),
   ];
   return `resources: ${JSON.stringify(resources)}\nconstraints: ${JSON.stringify(constraints)}\n`;
