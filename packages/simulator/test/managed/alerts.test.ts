@@ -169,7 +169,7 @@ describe('alerts', () => {
     cluster.boot('node-1');
     cluster.runFor(10 * ROW_MS);
     expect(cluster.alerts).toEqual([
-      'service may be down. node-1 is waiting for node-2. If node-2 is powered off, run: nyxctl recover.',
+      'service may be down. node-1 is waiting for node-2. For the next step, run: nyxctl status',
     ]);
     cluster.boot('node-2');
     cluster.runFor(ROW_MS);

@@ -63,9 +63,8 @@ export class WaitingAlert {
       usesWitness(state)
         ? t`${here} is waiting for ${away}, because the witness has not allowed it to continue alone.`
         : wait,
-      absent.length === 1
-        ? t`If ${away} is powered off, run: [[nyxctl recover]].`
-        : t`If ${away} are powered off, run: [[nyxctl recover]].`,
+      // Only the status knows whether a recovery is advisable: an absent node may be running behind a firewall.
+      t`For the next step, run: [[${self}# nyxctl status]]`,
     ]);
     effects.alerts = configuration.alerts
       .filter(({ events }) => events.includes('service-down') && !configuration.observing)

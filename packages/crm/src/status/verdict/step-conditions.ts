@@ -35,7 +35,7 @@ export const withStepConditions = (facts: HealthFacts, drafts: readonly ProblemD
     }
     const resumption =
       unblocksResources(facts, problem) || resumesRecovery(facts, problem)
-        ? t`This step lets pending recoveries proceed, which can interrupt a service.`
+        ? t`The following step lets pending recoveries proceed, which can interrupt a service.`
         : null;
     const text = joinSentences([resumption ?? (restoresNode(problem) ? caution : null), nextStep.text]);
     const blocker = blockerOf(problem);
