@@ -124,8 +124,8 @@ function needsOf(configuration: ClusterConfiguration, members: ServiceLayout['me
 }
 
 /**
- * Returns the floating addresses of each promotable clone that runs nothing else beside its promoted instance, such as a
- * database. Clients use the clone there, so the service has the clone's name.
+ * Returns the floating addresses of each promotable clone that clients use, such as a database. That service has the clone's
+ * name. Such a clone has a client probe, or runs nothing else beside its promoted instance.
  */
 function addressesOfPrimaries(
   configuration: ClusterConfiguration,
@@ -142,8 +142,8 @@ function addressesOfPrimaries(
     addresses.has(dependent) && !acceptsUnpromoted && !published.has(dependent) && !colocations.has(dependent);
   return new Map(
     [...colocations]
-      .filter(([id, all]) => members.get(id)?.[0]?.clone?.promotion && all.every(isBareAddress))
-      .map(([id, all]) => [id, [...new Set(all.map(({ dependent }) => dependent))]]),
+      .filter(([id, all]) => members.get(id)?.[0]?.clone?.promotion && (published.has(id) || all.every(isBareAddress)))
+      .map(([id, all]) => [id, [...new Set(all.filter(isBareAddress).map(({ dependent }) => dependent))]]),
   );
 }
 

@@ -68,3 +68,11 @@ it.each(['data', 'data-ip'])('the outage has the name of the database if %s cann
   scene.runUntil(() => scene.alerts.length > 0, 600_000, 'an alert');
   expect(scene.alerts[0]).toMatch(/\bdata is down/);
 });
+
+it('the address of a database with a client probe is no service, also beside a backup job', () => {
+  const text = database('ocf:nyx:pgsqlms')
+    .replace('promotable: {},', '$& clients: "tcp://192.0.2.7:5432",')
+    .replace('constraints: [', '  job: { agent: ocf:heartbeat:Dummy }\n$&{ colocate: job, with: promoted data }, ');
+  const { services } = Scene.started({ document: text }).core('node-2').status();
+  expect(services.map(({ id }) => id)).toEqual(['data', 'job']);
+});
