@@ -136,7 +136,7 @@ test.runIf(hasDebianAgent('mariadb'))(
       timeout: 50_000,
     });
     expect({ status, stderr }).toEqual({ status: 1, stderr: expect.stringMatching(/did not start.*is unchanged/s) });
-    expect([isAlive(Number(fixture.read('started'))), existsSync(`${datadir}.new`)]).toEqual([false, false]);
+    expect([isAlive(Number(fixture.read('started'))), existsSync(`${datadir}.nyx-copy`)]).toEqual([false, false]);
   },
 );
 

@@ -230,7 +230,7 @@ export function waitWarnings(input: StatusInput): DetailedWarning[] {
   if (agreement.kind === 'waiting' && state.committed.bootstrap === null) {
     return awaited(
       t`Start the missing nodes: [[?# systemctl start nyxd]]. If a node will never join, remove it from the configuration file on the other nodes and restart Nyx there.`,
-      t`On each missing node, run \`nyxctl join ADDRESS\` if it has an invitation, and otherwise: [[?# systemctl start nyxd]]`,
+      t`On each missing node, run \`nyxctl join ADDRESS\` if it has an invitation, \`nyxctl restore FILE\` during a restore, and otherwise: [[?# systemctl start nyxd]]`,
     );
   }
   const absent = pendingAbsentNodes(input);

@@ -28,7 +28,9 @@ export interface Database {
   /** Makes the replacements that the page asks for on Debian 13. */
   onDebian13?(page: string): string;
   /** A shell script that leaves a stopped node with the data of a new installation. */
-  readonly erase?: string;
+  readonly erase: string;
+  /** A shell script that replaces a stopped node's data with a base backup of it. */
+  readonly baseBackup?: string;
   /** A shell script that gives a stopped former primary more commits than its successor has. */
   readonly diverge?: string;
   /** Orders the descriptions of the nodes' data as the status says, newest last. Absent if the agent chooses by itself. */
@@ -63,6 +65,12 @@ export const PASSWORD = 'r7Lc2xWp';
 
 /** A check of replication starts several processes, which would slow the database down if it ran more often. */
 const LOOK_EVERY_MS = 500;
+
+function stepWith(words: string, { verdict }: StatusView) {
+  const step = verdict.problems.find(({ nextStep }) => nextStep?.text.includes(words))?.nextStep;
+  if (!step) return null;
+  return { text: step.text, commands: step.steps.flatMap(({ commands }) => commands.map(({ line }) => line)) };
+}
 
 /** Two hosts that run a database as its recipe says. */
 export class DatabasePair {
@@ -170,26 +178,23 @@ export class DatabasePair {
     return waitFor(what, RECOVERY_DEADLINE_MS, probe, describe, LOOK_EVERY_MS);
   }
 
-  /** Waits for a next step in the status whose text contains `words`. */
-  async untilAdvised(words: string) {
-    const stepIn = ({ verdict }: StatusView) =>
-      verdict.problems.find(({ nextStep }) => nextStep?.text.includes(words))?.nextStep;
-    const step = stepIn(await this.untilStatus(`a next step with ${words}`, (status) => Boolean(stepIn(status))));
-    return {
-      text: step?.text ?? '',
-      commands: step?.steps.flatMap(({ commands }) => commands.map(({ line }) => line)) ?? [],
-    };
+  /** Waits for a next step in the status whose text contains `words`. Returns `null` if the database is promoted first. */
+  async untilAdvisedOrPromoted(words: string) {
+    const holds = (status: StatusView) => Boolean(stepWith(words, status) ?? this.#primaryIn(status));
+    return stepWith(words, await this.untilStatus(`a primary, or a next step with ${words}`, holds));
   }
 
   /** Runs the status's command for a new copy twice. Also runs it without a primary, and on the primary, where it must change nothing. */
   async rebuild({ primary, replica }: Roles): Promise<void> {
-    const command = (await this.untilAdvised(`data to ${replica}`)).commands.join('\n');
+    const words = `data to ${replica}`;
+    const status = await this.untilStatus(`a next step with ${words}`, (each) => stepWith(words, each) !== null);
+    const command = stepWith(words, status)?.commands.join('\n');
     const unreachable = (verb: string) => `ip route ${verb} unreachable ${SERVICE_ADDRESS}`;
     expect(await this.ask(replica, `${unreachable('add')}; ${command} 2>&1; ${unreachable('del')}`)).toMatch(
       /The copy failed.* is unchanged/,
     );
     const [, former = 'missing'] = (await this.run(replica, command)).match(/former data is in (\S+)\. /) ?? [];
-    await this.run(replica, `${command}; ls ${former}/*`);
+    await this.run(replica, `${command}; ls -d ${former}`);
     await this.run(primary, `${command} | grep 'Its data is unchanged'`);
   }
 

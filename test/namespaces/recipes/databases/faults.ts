@@ -210,55 +210,87 @@ const stopOfFrozenReplica: Fault = async ({ database, pair, check }, roles) => {
   await check('stop of a frozen replica');
 };
 
-/**
- * Cuts the power of `stale`, lets its peer commit more, and cuts its power too. Then restores the cluster on the crashed data,
- * after running `damage` on `stale`.
- */
-async function restoreWithout(trial: Trial, stale: string, damage = ''): Promise<void> {
-  const { database, pair, writer } = trial;
-  const [current = ''] = pair.nodes.filter((node) => node !== stale);
-  await pair.run(current, 'nyxctl backup /mnt/shared/site.nyx-backup');
-  for (const node of pair.nodes) await pair.run(node, `touch ${HOLD}`);
-  await cutPower(trial, stale);
-  await writer.untilProgress();
-  await pair.powerOff(current);
+/** Shell scripts that change the data of stopped nodes, by node. */
+type Damage = Readonly<Record<string, string | undefined>>;
+
+const BACKUP = '/mnt/shared/site.nyx-backup';
+
+/** Runs `outage`, which leaves both hosts off. Then boots them, and restores Nyx on `nodes` after their `damage`. */
+async function restore({ pair }: Trial, nodes: readonly string[], outage: () => Promise<unknown>, damage: Damage) {
+  await pair.run(pair.nodes[0] ?? '', `nyxctl backup ${BACKUP}`);
+  for (const node of nodes) await pair.run(node, `touch ${HOLD}; sync`);
+  await outage();
   for (const node of pair.nodes) pair.powerOn(node);
-  for (const node of pair.nodes) {
+  for (const node of nodes) {
     await pair.host(node).until(HAS_BOOTED);
-    await pair.run(node, `rm -rf ${HOLD} /etc/nyx/* /var/lib/nyx/*\n${node === stale ? damage : ''}`);
+    await pair.run(node, `rm -rf ${HOLD} /etc/nyx/* /var/lib/nyx/*\n${damage[node] ?? ''}`);
   }
-  for (const node of pair.nodes) await pair.run(node, 'nyxctl restore /mnt/shared/site.nyx-backup --yes');
-  await choosePrimary(trial);
-  expect((await pair.untilPromoted()).primary).toBe(current);
-  const roles = { primary: current, replica: stale };
-  await (damage === database.diverge ? pair.rebuild(roles) : database.rejoin?.(pair, roles));
+  for (const node of nodes) await pair.run(node, `nyxctl restore ${BACKUP} --yes`);
+}
+
+/** Follows the status and the recipe until the nodes have these roles. The primary has the newest data. */
+async function recoverAs(trial: Trial, roles: Roles, damage: Damage): Promise<void> {
+  const { database, pair } = trial;
+  if (database.sortKeyOf) await choosePrimary(pair, database.sortKeyOf);
+  else if (damage[roles.replica] === database.erase) await database.resumeAlone?.(pair, roles.primary);
+  expect(await pair.untilPromoted()).toEqual(roles);
+  const needsCopy = database.breakReplica && Object.keys(damage).length > 0;
+  await (needsCopy ? pair.rebuild(roles) : database.rejoin?.(pair, roles));
   await pair.untilRedundant();
 }
 
-/** Compares the data and chooses a node as the status says, if the agent leaves that to the operator. */
-async function choosePrimary({ database: { sortKeyOf }, pair }: Trial): Promise<void> {
-  if (!sortKeyOf) return;
-  const { text, commands } = await pair.untilAdvised(`”. ${pair.nodes[1]} has “`);
-  const keyOf = (node: string): string => sortKeyOf(text.match(new RegExp(`${node} has “(.*?)”`))?.[1] ?? '');
+/** Compares the data and chooses a node as the status says, unless a current standby takes over by itself. */
+async function choosePrimary(pair: DatabasePair, sortKeyOf: (description: string) => string): Promise<void> {
+  const step = await pair.untilAdvisedOrPromoted(`”. ${pair.nodes[1]} has “`);
+  if (!step) return void (await pair.ask(pair.nodes[0] ?? '', 'nyxctl cleanup'));
+  const keyOf = (node: string): string => sortKeyOf(step.text.match(new RegExp(`${node} has “(.*?)”`))?.[1] ?? '');
   const [chosen = ''] = pair.nodes.toSorted((one, other) => (keyOf(one) > keyOf(other) ? -1 : 1));
   // The cleanup reports a former primary that needs a new copy as a failure.
-  await pair.ask(chosen, commands.join('\n').replaceAll('NODE', chosen));
+  await pair.ask(chosen, step.commands.join('\n').replaceAll('NODE', chosen));
 }
 
-const restoreAfterFailover: Fault = async (trial, { primary }) => {
-  await restoreWithout(trial, primary);
+/** Cuts the power of the future replica, lets its peer commit more, and cuts its power too. Then restores the cluster. */
+async function restoreAs(trial: Trial, roles: Roles, damage: Damage = {}): Promise<void> {
+  const outage = async (): Promise<void> => {
+    await cutPower(trial, roles.replica);
+    await trial.writer.untilProgress();
+    await trial.pair.powerOff(roles.primary);
+  };
+  await restore(trial, trial.pair.nodes, outage, damage);
+  await recoverAs(trial, roles, damage);
+}
+
+const swapped = ({ primary, replica }: Roles): Roles => ({ primary: replica, replica: primary });
+
+const restoreAfterFailover: Fault = async (trial, roles) => {
+  await restoreAs(trial, swapped(roles));
   await trial.check('restore with a stale former primary');
 };
 
-const restoreAfterDivergence: Fault = async (trial, { primary }) => {
+const restoreAfterDivergence: Fault = async (trial, roles) => {
   if (!trial.database.diverge) return;
-  await restoreWithout(trial, primary, trial.database.diverge);
+  await restoreAs(trial, swapped(roles), { [roles.primary]: trial.database.diverge });
   await trial.check('restore with a former primary that has more commits');
 };
 
-const restoreWithEmptyHost: Fault = async (trial, { replica }) => {
-  await restoreWithout(trial, replica, trial.database.erase);
-  await trial.check('restore with a stale or empty replica');
+const restoreOfBaseBackup: Fault = async (trial, roles) => {
+  if (!trial.database.baseBackup) return;
+  await restoreAs(trial, swapped(roles), { [roles.replica]: trial.database.baseBackup });
+  await trial.check('restore of a base backup, beside a stale former primary');
+};
+
+const restoreWithEmptyHost: Fault = async (trial, roles) => {
+  await restoreAs(trial, roles, { [roles.replica]: trial.database.erase });
+  await trial.check('restore with an empty replica');
+};
+
+/** The other node keeps its state, which names the empty node as the last primary. */
+const restoreOfEmptyPrimary: Fault = async (trial, roles) => {
+  const { database, pair } = trial;
+  const damage = { [roles.primary]: database.erase };
+  await restore(trial, [roles.primary], () => Promise.all(pair.nodes.map((node) => pair.powerOff(node))), damage);
+  await recoverAs(trial, swapped(roles), damage);
+  await trial.check('blackout, and restore of the last primary without its data');
 };
 
 /** One fault at a time. */
@@ -273,7 +305,9 @@ export const FURTHER_FAULTS: readonly Fault[] = [
   blackout,
   restoreAfterFailover,
   restoreAfterDivergence,
+  restoreOfBaseBackup,
   restoreWithEmptyHost,
+  restoreOfEmptyPrimary,
   stopOfFrozenReplica,
   failoverTest,
   killedReplica,

@@ -31,6 +31,14 @@ export const mariadb: Database = {
   kill: 'kill -KILL "$(cat /run/mysqld/mysqld.pid)"',
   delayReplica: `mariadb -e 'LOCK TABLES application.written READ; DO SLEEP(15)' >/dev/null 2>&1 &`,
   startsUnconnected: true,
+  erase: 'rm -r /var/lib/mysql; mariadb-install-db --user=mysql --skip-test-db --skip-log-bin',
+  baseBackup: `apt-get install --yes mariadb-backup
+    service mariadb start
+    for step in backup prepare; do mariadb-backup --$step --target-dir=/var/tmp/base; done
+    service mariadb stop
+    rm -r /var/lib/mysql
+    mariadb-backup --move-back --target-dir=/var/tmp/base
+    chown -R mysql: /var/lib/mysql`,
   diverge: `service mariadb start
     mariadb -e 'SET GLOBAL innodb_flush_log_at_trx_commit = 0; CREATE TABLE application.unreplicated (n int)'
     seq 20000 | sed 's/.*/INSERT INTO unreplicated VALUES (&);/' | mariadb application

@@ -76,5 +76,7 @@ export const postgresql: Database = {
     await untilRebuildFor('cannot stream');
     await pair.ask(replica, 'truncate -s 0 /var/lib/postgresql/*/main/global/pg_control; nyxctl cleanup');
     await untilRebuildFor('does not start');
+    await pair.ask(replica, 'rm -r /var/lib/postgresql/*/main; nyxctl cleanup');
+    await untilRebuildFor('has no data');
   },
 };

@@ -31,7 +31,7 @@ const hasPrimary = ({ status }: HealthFacts, resource: string): boolean =>
 function rebuildAdvice(facts: HealthFacts, resource: string, node: string): string {
   if (!hasPrimary(facts, resource))
     return t`The data on ${node} is outdated, so first let the other node become the primary of ${resource}. To see what prevents that, run: [[nyxctl why ${resource}]]`;
-  return t`To copy the primary's data to ${node}, and keep the former data in another directory, run: [[${node}# /usr/lib/nyx/programs/rebuild-replica ${resource}]]`;
+  return t`To copy the primary's data to ${node}, and keep the former data in another directory, run this on ${node}: [[${node}# /usr/lib/nyx/programs/rebuild-replica ${resource}]]`;
 }
 
 function choiceAdvice({ status, attributeOf }: HealthFacts, resource: string, agent: string): string {
