@@ -1,6 +1,7 @@
 /** Tests the manager's side with a listener that dies, hangs or is hostile. */
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
+import { chownSync, mkdirSync } from 'node:fs';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
@@ -30,6 +31,14 @@ it('retries a port that is taken, and warns until it is free', async () => {
   squatter.close();
   await expect.poll(problems, DEADLINE).toBe('');
   expect(api.certificate().address).toBe(`127.0.0.9:${port}`);
+});
+
+it.skipIf(process.geteuid?.() !== 0)("does not call itself unreachable in another user's directory", async () => {
+  const directory = `${fixture.directory}/foreign`;
+  mkdirSync(directory);
+  chownSync(directory, 65_534, 65_534);
+  const api = await fixture.start({ directory });
+  expect([problems(), api.certificate().address]).toEqual(['', expect.any(String)]);
 });
 
 it('serves the other addresses while one is missing', async () => {

@@ -1,6 +1,10 @@
 /** Tests whose signatures a node accepts. */
+import { chmodSync } from 'node:fs';
 import { Readable } from 'node:stream';
-import { expect, it } from 'vitest';
+import { silentLog } from '@nyx/foundation';
+import { expect, it, onTestFinished } from 'vitest';
+import { temporaryDirectory } from '../../test/fixtures.ts';
+import { ScriptedCluster } from '../../test/scripted-cluster.ts';
 import { SessionKeys } from './session-keys.ts';
 
 const BYTES = Buffer.from('a session');
@@ -50,4 +54,16 @@ it('rejects the signatures of a removed node, also after another host has taken 
 it.each(['', '{', '{"formatVersion":2}'])('still signs after reading the damaged file %j', (stored) => {
   const { keys } = node('alpha', stored);
   expect(keys.verify(BYTES, keys.sign(BYTES))).toBe(true);
+});
+
+it.each([
+  [0o600, true],
+  [0o666, false],
+])('trusts stored keys only if no other user can have written them: mode %i', async (mode, isTrusted) => {
+  const [directory, service] = [temporaryDirectory(), new ScriptedCluster()];
+  onTestFinished(directory.remove);
+  const path = `${directory.path}/keys.json`;
+  const earlier = await SessionKeys.open(path, service, silentLog);
+  chmodSync(path, mode);
+  expect((await SessionKeys.open(path, service, silentLog)).verify(BYTES, earlier.sign(BYTES))).toBe(isTrusted);
 });

@@ -45,7 +45,7 @@ const endpointText = (host: string, port: number): string => `${isIPv6(host) ? `
 const listenerDown = (message: string, remedy?: string): NyxError =>
   new NyxError('NYX_API_LISTENER_DOWN', message, remedy === undefined ? {} : { remedy });
 
-export const asProblem = (error: unknown): NyxError =>
+const asProblem = (error: unknown): NyxError =>
   isNyxError(error) ? error : listenerDown(t`The API is not reachable remotely: ${(error as Error).message}.`);
 
 function bindProblem(host: string, port: number, code: string): NyxError {

@@ -9,8 +9,8 @@ import { basename, dirname, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { ClusterService, Doctor, Equipment, NodeProblem, Registry, ReplicatedVolume } from '@nyx/contract';
 import { problemOn } from '@nyx/contract/problems';
-import type { MonotonicClock, Random, WallClock } from '@nyx/foundation';
-import { ensureOwnDirectory } from '@nyx/foundation/files';
+import { errorMessage, type MonotonicClock, type Random, type WallClock } from '@nyx/foundation';
+import { createDirectories } from '@nyx/foundation/files';
 import { Invitations } from '../access/invitations.ts';
 import { type KeyGroup, SessionKeys } from '../access/session-keys.ts';
 import { Sessions } from '../access/sessions.ts';
@@ -23,7 +23,7 @@ import { asRemote } from '../server/access.ts';
 import type { RouteOptions } from '../server/route-options.ts';
 import { openOutageStore } from '../storage/outage-store.ts';
 import { type CertificateSource, NodeCertificates } from '../tls/certificate.ts';
-import { asProblem, RemoteAccess, type RemoteAccessOptions } from './remote-access.ts';
+import { RemoteAccess, type RemoteAccessOptions } from './remote-access.ts';
 
 export interface StartApiOptions
   extends RemoteAccessOptions,
@@ -83,10 +83,9 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
   const { service, log } = options;
   const directory = options.directory ?? API_DIRECTORY;
   const socketPath = options.socketPath ?? API_SOCKET_PATH;
-  // An unusable directory does not stop the API from starting.
-  const startErrors = await ensureOwnDirectory(directory).then(
-    () => [],
-    (error: unknown) => [asProblem(error)],
+  // The API starts without its directory too. The parts that need it report their own problems.
+  await createDirectories(directory, 0o700).catch((error: unknown) =>
+    log.log('warn', 'could not create the directory of the API', { reason: errorMessage(error) }),
   );
   const node = service.status().seenBy;
   const audit = new AuditTrail({ ...options, directory: join(directory, 'audit'), node });
@@ -97,7 +96,7 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
   const certificates = new NodeCertificates({ ...options, directory, secrets });
   let reported: readonly NodeProblem[] = [];
   const report = (): void => {
-    const errors = [...startErrors, ...certificates.problems, ...remote.problems()];
+    const errors = [...certificates.problems, ...remote.problems()];
     const problems = [...errors.map((error) => problemOn(node, error)), ...audit.problems()];
     if (isDeepStrictEqual(problems, reported)) return;
     reported = problems;
