@@ -312,6 +312,12 @@ describe('a file that is not private', () => {
     expect(await fixture.on('a').read('bmc')).toBe('first');
   });
 
+  it.skipIf(process.geteuid?.() !== 0)("can be changed in another user's directory", async () => {
+    lchownSync(fixture.pathOf('a', 'secrets'), 65_534, 65_534);
+    await change('a', 'second');
+    await expectEverywhere('second');
+  });
+
   /** Replaces the secret with a link to a private file, in a directory that everyone can write. */
   function plant(link: (target: string, path: string) => void): string {
     const [target, path] = [fixture.pathOf('a', 'other'), fixture.pathOf('a', 'secrets', 'bmc')];
@@ -323,9 +329,10 @@ describe('a file that is not private', () => {
   }
 
   it.each([
-    ['symbolic', symlinkSync],
-    ['hard', linkSync],
-  ])('is refused if others can have made it a %s link, until the advice is followed', async (_, link) => {
+    ['symbolic link', symlinkSync],
+    ['hard link', linkSync],
+    ['directory', (_: string, path: string) => mkdirSync(path)],
+  ])('is refused if others can have made it a %s, until the advice is followed', async (_, link) => {
     plant(link);
     await expect(fixture.on('a').read('bmc')).rejects.toMatchObject({ code: 'NYX_HOST_SECRET_WRITABLE' });
     await fixture.on('a').check();

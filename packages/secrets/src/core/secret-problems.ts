@@ -78,7 +78,7 @@ export function exposureProblems(
       'NYX_HOST_SECRET_WRITABLE',
       planted,
       t`${node} does not use secrets that another user may have linked to other files: ${listed(planted)}`,
-      t`Run \`rm ${planted.map((name) => `${directory}/${name}`).join(' ')}\` on ${node}. Then set each value again: [[nyxctl secret set NAME]]`,
+      t`If you did not put them there, run \`rm -r ${planted.map((name) => `${directory}/${name}`).join(' ')}\` on ${node}. Then set each value again: [[nyxctl secret set NAME]]`,
     ),
   ];
 }

@@ -10,7 +10,7 @@ import { readdir, readFile, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isIdentifier } from '@nyx/foundation';
 import {
-  ensureOwnDirectory,
+  createDirectories,
   exposureOf,
   isPlanted,
   isReadFault,
@@ -55,7 +55,7 @@ export class SecretStore {
   /** The modification time of each file, at the last look. */
   #modified = new Map<string, number>();
   /** Who else could use each file, at the last look. */
-  readonly #exposures = new Map<string, FileAccess>();
+  #exposures = new Map<string, FileAccess>();
   #saved = serialized(this.#known);
   #queue: Promise<unknown> = Promise.resolve();
   readonly #values = new Map<string, LastGood<string>>();
@@ -115,7 +115,7 @@ export class SecretStore {
 
   /** Returns the names of the files that had this exposure at the last look. */
   namesWith(exposure: FileAccess): string[] {
-    return [...this.#modified.keys()].filter((name) => this.#exposures.get(name) === exposure).sort();
+    return [...this.#exposures.keys()].filter((name) => this.#exposures.get(name) === exposure).sort();
   }
 
   /** Takes note of the versions that are newer than the known ones. The next `refresh` saves them. */
@@ -167,7 +167,8 @@ export class SecretStore {
   async #write(version: SecretVersion, text: string | null): Promise<void> {
     const { name } = version;
     const path = join(this.#directory, name);
-    await ensureOwnDirectory(this.#directory);
+    // Another owner of the directory cannot read the new file, and a file that replaces it is refused.
+    await createDirectories(this.#directory, 0o700);
     if (text === null) await rm(path, { force: true }).then(() => syncDirectory(this.#directory));
     else await replaceFile(path, text);
     this.#keep(name, text === null ? undefined : secretValue(text));
@@ -194,22 +195,30 @@ export class SecretStore {
   /** Loads the files that have changed. A file that cannot be examined counts as unchanged, and not as removed. */
   async #scan(): Promise<void> {
     const modified = new Map<string, number>();
+    const exposures = new Map<string, FileAccess>();
     const listed = (await readdir(this.#directory).catch(() => [])).filter(isStorableName);
     for (const name of new Set([...listed, ...this.#modified.keys()])) {
       const beforeMs = this.#modified.get(name);
       const path = join(this.#directory, name);
       const modifiedMs = await stat(path).then(
         async (facts) => {
-          this.#exposures.set(name, (await isPlanted(path)) ? 'planted' : exposureOf(facts));
+          // A subdirectory matters only if it has taken the place of a secret.
+          if (facts.isFile() || this.#known.has(name))
+            exposures.set(name, (await isPlanted(path)) ? 'planted' : exposureOf(facts));
           return facts.isFile() ? facts.mtimeMs : undefined;
         },
-        (error: unknown) => (isReadFault(error) ? beforeMs : undefined),
+        (error: unknown) => {
+          if (!isReadFault(error)) return undefined;
+          exposures.set(name, this.#exposures.get(name) ?? 'private');
+          return beforeMs;
+        },
       );
       if (modifiedMs !== undefined) modified.set(name, modifiedMs);
       if (modifiedMs !== beforeMs || (modifiedMs !== undefined && !this.#values.get(name)?.hasValue))
         await this.read(name).catch(() => {});
     }
     this.#modified = modified;
+    this.#exposures = exposures;
   }
 
   async #save(known: ReadonlyMap<string, Known>): Promise<void> {
