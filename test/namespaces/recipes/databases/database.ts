@@ -188,7 +188,7 @@ export class DatabasePair {
   async rebuild({ primary, replica }: Roles): Promise<void> {
     const words = `data to ${replica}`;
     const status = await this.untilStatus(`a next step with ${words}`, (each) => stepWith(words, each) !== null);
-    const command = stepWith(words, status)?.commands.join('\n');
+    const command = stepWith(words, status)?.commands.join('\n') ?? '';
     const unreachable = (verb: string) => `ip route ${verb} unreachable ${SERVICE_ADDRESS}`;
     expect(await this.ask(replica, `${unreachable('add')}; ${command} 2>&1; ${unreachable('del')}`)).toMatch(
       /The copy failed.* is unchanged/,

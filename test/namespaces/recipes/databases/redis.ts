@@ -20,7 +20,7 @@ export const redis: Database = {
   kill: 'kill -KILL "$(cat /run/redis/redis-server.pid)"',
   erase: 'rm -r /var/lib/redis/*',
 
-  sortKeyOf: (description) => (description.startsWith('promoted') ? description : ''),
+  sortKeyOf: (description) => (description === 'unused' ? '' : description),
 
   async setUp(pair) {
     for (const node of pair.nodes) await pair.runBlock(node, 'redis.conf');

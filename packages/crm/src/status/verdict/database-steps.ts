@@ -43,7 +43,7 @@ function choiceAdvice({ status, attributeOf }: HealthFacts, resource: string, ag
   });
   const rule =
     agent === 'ocf:nyx:redis'
-      ? t`The node that was promoted last has the newest data, unless its files are from an older backup. Copy the other node's data directory elsewhere, because Redis will overwrite it.`
+      ? t`The node that was promoted last has the newest data, unless its files are from an older backup. An unused node is empty. Copy the other node's data directory elsewhere, because Redis will overwrite it.`
       : t`The newest data has the highest timeline, and within that timeline the highest position.`;
   return inSteps([
     joinSentences([t`Compare the data of the nodes.`, ...descriptions, rule]),
