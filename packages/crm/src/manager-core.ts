@@ -246,6 +246,7 @@ export class ManagerCore {
       case 'secrets-checked':
         return this.#disk.takeSecretCheck(input, this.#replica, this.#effects);
       case 'problems':
+        this.#localWork.noteProblems(input);
         return this.#problems.take(input, this.#effects);
       case 'timer':
         return this.#takeTimer(input.id);

@@ -11,7 +11,7 @@ import {
   unfencingDevices,
   useOf,
 } from '@nyx/config';
-import { assertNever, memoized, t } from '@nyx/foundation';
+import { assertNever, memoized, type NyxErrorCode, t } from '@nyx/foundation';
 import type { Controller } from '../dc/controller.ts';
 import type { Effects, InheritedCheckpoint, Input, InputOf } from '../effects.ts';
 import type { Consequence, ConsequenceOf } from '../replicated/apply/context.ts';
@@ -47,6 +47,11 @@ const CHECK_TIMER = 'local/check-devices';
 const SECOND_CHECK_MS = 5000;
 const CHECK_EVERY_MS = 60_000;
 
+const UNUSABLE_SECRET: readonly string[] = [
+  'NYX_HOST_SECRET_MISSING',
+  'NYX_HOST_SECRET_WRITABLE',
+] satisfies NyxErrorCode[];
+
 const configuredAgents = memoized((configuration: ClusterConfiguration): readonly string[] => [
   ...new Set(placedPrimitives(configuration).map(({ primitive }) => primitive.agent)),
 ]);
@@ -63,6 +68,8 @@ export class LocalWorkHandler {
   /** The epoch in which each agent's metadata was last read. A merge can replace the state that holds the reading. */
   readonly #describedIn = new Map<string, string>();
   #checkedDevices = '';
+  /** What this node reports about secrets that it cannot use, by the source of the report. */
+  readonly #secretProblems = new Map<string, readonly unknown[]>();
   readonly fenceAgents: FenceAgentRuns;
   #fencingCount = 0;
   /** The live migrations that this node is sending, by operation id. */
@@ -236,6 +243,13 @@ export class LocalWorkHandler {
     if (succeeded && replica.configuration) this.#checkDevices(replica.configuration, effects);
   }
 
+  noteProblems({ source, problems }: InputOf<'problems'>): void {
+    this.#secretProblems.set(
+      source,
+      problems.filter(({ code }) => UNUSABLE_SECRET.includes(code)),
+    );
+  }
+
   /** Does the local work that the current state requires, such as reading agent metadata and checking fence devices. */
   follow(replica: Replica, effects: Effects): void {
     const { configuration, state } = replica;
@@ -252,8 +266,9 @@ export class LocalWorkHandler {
     );
     for (const agent of missing) this.#describedIn.set(agent, replica.epoch);
     if (missing.length > 0) effects.agents.push({ type: 'describe', agents: missing });
-    // A check may have failed only because this node could not launch the agent.
-    const devices = JSON.stringify([configuration.fencing.devices, findNode(state, this.#self)?.launchError ?? null]);
+    // A check may have failed only because this node could not launch the agent, or read its secret.
+    const obstacles = [findNode(state, this.#self)?.launchError ?? null, ...[...this.#secretProblems.values()].flat()];
+    const devices = JSON.stringify([configuration.fencing.devices, obstacles]);
     if (devices === this.#checkedDevices) return;
     this.#checkedDevices = devices;
     this.#checkDevices(configuration, effects);

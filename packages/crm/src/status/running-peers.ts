@@ -20,7 +20,7 @@ export function runningPeerSteps(input: StatusInput, peer: string): readonly str
   const ports = listedInFull(links.map(({ link }) => String(self.ringPort + link)));
   if (links.some(({ isHeard }) => isHeard))
     return [
-      t`nyxd runs on ${peer}, but does not receive the heartbeats of ${self.name}. Allow UDP port ${ports} in the firewall of ${peer}, and in any other firewall on the way.`,
+      t`nyxd runs on ${peer}, but does not receive the heartbeats of ${self.name}. Allow UDP port ${ports} in the firewall of ${peer}. Also check the outgoing rules of ${self.name}, and any firewall on the way.`,
     ];
   if (!answeringPeers.includes(peer)) return null;
   return [

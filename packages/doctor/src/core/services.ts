@@ -178,7 +178,7 @@ function describeAbsence({ hosts, answeringPeers = [] }: Examined, node: string)
     return {
       nodes: [node],
       message: t`${node} was not checked: nyxd runs there, but does not receive the heartbeats of ${heard.by}`,
-      remedy: t`Allow UDP port ${ports} in the firewall of ${node}, and in any other firewall on the way.`,
+      remedy: t`Allow UDP port ${ports} in the firewall of ${node}. Also check the outgoing rules of ${heard.by}, and any firewall on the way.`,
     };
   const start = { nodes: [node], commands: [{ node, command: `systemctl start ${NYX_UNIT}` }] };
   if (seen.length > 0 && answeringPeers.includes(node))

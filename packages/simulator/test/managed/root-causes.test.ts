@@ -46,6 +46,8 @@ describe('a missing secret', () => {
     ]);
     works = true;
     setMissing(scene, []);
+    scene.runFor(3000);
+    expect(problemsOf(scene)).toEqual([]);
     scene.runFor(200_000);
     expect(scene.alerts).toEqual(ONE_ALERT_AND_ITS_END);
   });
@@ -94,6 +96,18 @@ describe('a ban that prevents a failover', () => {
     scene.crash('web');
     scene.runFor(20_000);
     expect(problemsOf(scene)).toMatchObject([{ state: 'down' }, { summary: BAN, nextStep }]);
+  });
+
+  it('is not blamed for the outage of another service', () => {
+    const text = `${banned('node-2')}  - { locate: job, avoid: node-2, score: must }\n`;
+    const scene = Scene.started({
+      document: text.replace('resources:\n', '$&  job: { agent: ocf:heartbeat:Dummy }\n'),
+    });
+    scene.kill('node-1');
+    scene.runFor(30_000);
+    const outages = problemsOf(scene).filter(({ state }) => state === 'down');
+    expect(outages).toHaveLength(2);
+    for (const { services, nextStep } of outages) expect(nextStep?.text).toContain(`${services[0]} is banned`);
   });
 
   it('is named by the outage after the only allowed node was fenced', () => {

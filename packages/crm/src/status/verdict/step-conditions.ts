@@ -15,23 +15,23 @@ export const withStepConditions = (facts: HealthFacts, drafts: readonly ProblemD
   const problems = drafts.map((draft) => withPrimaryFirst(facts, withDatabaseStep(facts, draft)));
   const blockerOf = blockersIn(facts, problems);
   const caution = returnCaution(facts);
-  const suspect =
-    problems.find(isBanProblem) ??
+  const bans = problems.filter(isBanProblem);
+  const limit =
     problems.find(
       ({ kind, nextStep }) => LIMITS_PLACEMENT.includes(kind) && nextStep && nextStep.action?.type !== 'explain',
-    ) ??
-    problems.find(excludesNode);
+    ) ?? problems.find(excludesNode);
   return problems.map((problem) => {
     const { nextStep } = problem;
     if (!nextStep) return problem;
+    const suspect = bans.find(({ services }) => services?.some((id) => problem.services?.includes(id))) ?? limit;
     if (nextStep.action?.type === 'explain' && suspect) {
       const hint = t`The cause may be another problem: ${withPeriod(suspect.summary)}`;
       return { ...problem, nextStep: { ...nextStep, text: joinSentences([hint, nextStep.text]) } };
     }
     // The rest of the step, which starts the missing nodes, needs no disk.
     if (problem.kind === 'quorum' && nextStep.action?.type === 'recover' && !facts.canStoreRecovery) {
-      const limit = t`No reachable node can write to its disk, so a recovery reports an error, and lasts only until Nyx restarts.`;
-      return { ...problem, nextStep: nextStepOf(joinSentences([limit, nextStep.text])) };
+      const caveat = t`No reachable node can write to its disk, so a recovery reports an error, and lasts only until Nyx restarts.`;
+      return { ...problem, nextStep: nextStepOf(joinSentences([caveat, nextStep.text])) };
     }
     const resumption =
       unblocksResources(facts, problem) || resumesRecovery(facts, problem)
