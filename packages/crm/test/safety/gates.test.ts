@@ -522,11 +522,11 @@ describe('while instances are probed again', () => {
     const kinds = ['start', 'promote', 'stop', 'demote', 'monitor'];
     const actions = kinds.flatMap((kind) => [`${kind} web alpha`, `${kind} web beta`]);
     const unchanged = planOf('start web beta', 'promote web beta', 'stop web beta');
-    expect(waiting({ on: RUNNING }, 'probe web beta', actions, unchanged)).toEqual([
-      'stop web alpha',
-      'demote web alpha',
-      'demote web beta',
-    ]);
+    const endings = ['stop web alpha', 'demote web alpha', 'demote web beta'];
+    expect(waiting({ on: RUNNING, beta: 'manager-gone' }, 'pseudo', actions, unchanged)).toEqual(endings);
+    // A probe can also find that the place of a start is taken.
+    const beginnings = ['start web alpha', 'promote web alpha'];
+    expect(waiting({ on: RUNNING }, 'probe web beta', actions, unchanged)).toEqual([...beginnings, ...endings]);
   });
 });
 
