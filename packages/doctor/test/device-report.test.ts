@@ -76,13 +76,19 @@ it.each([
     /UDP port 623.*`nyxctl fence-device set bmc cipher=17` /,
   ],
   ['times out with a cipher suite', 'cipher: 3', 'timed out', 15_000, /UDP port 623.* ipmitool_timeout=10`\.$/],
-  ['refuses the login', 'cipher: 3', 'refused', 200, /refused\. Check ip, username.* accepts cipher suite 3\.$/],
+  [
+    'refuses the login',
+    'cipher: 3',
+    'refused',
+    200,
+    /refused\. Check the route to the BMC, and ip, username.* accepts cipher suite 3\.$/,
+  ],
   [
     'refuses the login without a cipher suite',
     '',
     'refused',
     200,
-    /refused\. Check ip, username, password and lanplus=1\.$/,
+    /refused\. Check the route to the BMC, and ip, username, password and lanplus=1\.$/,
   ],
 ])('names the fix, if any, for a BMC that %s', (_, parameters, failure, durationMs, words) => {
   const read = readConfiguration(

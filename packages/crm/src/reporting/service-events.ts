@@ -148,9 +148,9 @@ function describeDowntime(ms: number | null, isEstimated: boolean): string {
   if (ms < 1000)
     return isEstimated
       ? t`Estimated downtime: less than a second.`
-      : t`Clients got no response for less than a second.`;
+      : t`Clients got errors or no response for less than a second.`;
   const time = describeDuration(ms);
-  return isEstimated ? t`Estimated downtime: about ${time}.` : t`Clients got no response for ${time}.`;
+  return isEstimated ? t`Estimated downtime: about ${time}.` : t`Clients got errors or no response for ${time}.`;
 }
 
 function describeReturn(services: Names, nodes: Names, wasDown: boolean): string {

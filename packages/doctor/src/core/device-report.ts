@@ -46,7 +46,7 @@ export function usualFix(answer: DeviceAnswer, configuration: ClusterConfigurati
   // Without the parameter, ipmitool asks the BMC for its suites, so they are not why it refuses the login.
   if (failure !== '' && answer.durationMs < REFUSAL_MAX_MS)
     return joinSentences([
-      t`Check ip, username, password and lanplus=1.`,
+      t`Check the route to the BMC, and ip, username, password and lanplus=1.`,
       cipher === undefined ? null : t`If they are right, check that the BMC accepts cipher suite ${String(cipher)}.`,
     ]);
   return joinSentences([

@@ -31,7 +31,7 @@ describe('a service that runs but does not answer', () => {
     clients.hung.clear();
     scene.runFor(30_000);
     expect(status().verdict.state).toBe('healthy');
-    expect(scene.alerts.slice(1)).toEqual([expect.stringContaining('Clients got no response for')]);
+    expect(scene.alerts.slice(1)).toEqual([expect.stringContaining('Clients got errors or no response for')]);
     expect(outages()).toMatchObject([{ ongoing: false, outage: { estimated: false } }]);
     expect(scene.log.slice(operations)).toEqual([]);
   });

@@ -125,7 +125,8 @@ export function backEntry(state: ClusterState, outages: readonly EndedOutage[], 
   const from = outages[0]?.node ?? null;
   const explanation = {
     ...(cause && { cause: describeCause(state, cause) }),
-    ...(!cause && !times.isEstimated && { cause: t`the client probe got no response, although no resource failed` }),
+    ...(!cause &&
+      !times.isEstimated && { cause: t`the client probe got errors or no response, although no resource failed` }),
     ...(from !== null && findNode(state, from)?.condition === 'fenced' && { fenced: from }),
   };
   return {
