@@ -459,7 +459,10 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     await expect
       .poll(columns, { timeout: DEADLINE_MS })
       .toEqual(expect.arrayContaining([`as seen by ${node}`, `as seen by ${peer}`]));
-    await page.locator('.verdict').getByRole('button', { name: 'Unblock failover' }).click();
+    // The verdict advises no recovery while the peer runs, but the peer's card has the button.
+    await page.locator('.verdict', { hasText: 'Allow UDP port' }).waitFor();
+    expect(await page.locator('.verdict').getByRole('button', { name: 'Unblock failover' }).count()).toBe(0);
+    await page.getByRole('button', { name: 'Unblock failover' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.locator('.refused', { hasText: `${peer} is not powered off` }).waitFor();
     const choices = dialog.locator('.acts button');
