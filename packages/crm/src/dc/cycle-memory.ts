@@ -56,6 +56,8 @@ export class CycleMemory {
   shutdownsSent: readonly string[] = [];
   /** The attributes when the cluster was last idle, or when a plan was last announced. */
   knownAttributes: AttributeTable | null = null;
+  /** The top-level resources whose moves have waited since then, and so have not been announced. */
+  readonly postponed = new Set<string>();
 
   /** Handles a timer. Returns true if a plan has waited for it. */
   takeTimer(id: string): boolean {

@@ -152,6 +152,7 @@ function gate(cycle: Cycle, model: ClusterModel, plan: Schedule): DispatchWork {
   const { passed, unconfirmed } = runGates({ ...view, model, plan });
   const due = passed.filter(({ kind, node }) => kind !== 'shutdown' || isShutdownDue(cycle, model, node));
   const ready = memory.targetStops.paced(state, due, effects);
+  const stillWaiting = new Set(plan.postponed.map(({ resource }) => resource));
   return {
     plan,
     step: stepNotifications({ state, configuration, plan, ready }),
@@ -163,6 +164,7 @@ function gate(cycle: Cycle, model: ClusterModel, plan: Schedule): DispatchWork {
     attributeChanges: guarded(state, 'comparing the attributes', () =>
       placementAttributeChanges(memory.knownAttributes, state.agentAttributes, model),
     ),
+    endsWait: [...memory.postponed].some((id) => !stillWaiting.has(id)),
   };
 }
 
@@ -228,7 +230,11 @@ function report(
   const beginsTransition = dispatched !== null && dispatched.announce !== null;
   const continuesTransition = dispatched !== null && !beginsTransition;
   const isIdle = dispatched === null && isQuiet(state);
-  if (beginsTransition || isIdle) memory.knownAttributes = state.agentAttributes;
+  if (beginsTransition || isIdle) {
+    memory.knownAttributes = state.agentAttributes;
+    memory.postponed.clear();
+  }
+  for (const { resource } of plan.postponed) memory.postponed.add(resource);
   // The review would delay the next step. The cycle at the end of the pause does it instead.
   if (continuesTransition && memory.pause.isActive) return;
   guarded(state, 'reviewing the services', () => memory.alerts.reviewServices(view, model, plan, effects));

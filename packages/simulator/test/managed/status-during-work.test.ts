@@ -20,7 +20,10 @@ constraints: [{ locate: low, avoid: node-1, score: must }, { locate: low, avoid:
   expect(scene.core('node-1').status().verdict.headline).toContain('low is down');
 });
 
-it('a failback that has waited is not blamed on an unrelated failure', () => {
+it.each([
+  { situation: 'alone', failing: null },
+  { situation: 'after an unrelated failure', failing: 'backup' },
+])('a failback that has waited is logged with its own cause: $situation', ({ failing }) => {
   let isReturning = false;
   const scene = started(
     `  cache: { clone: {}, primitive: { ${DUMMY} } }\n  web: { ${DUMMY} }\n  backup: { ${DUMMY} }
@@ -31,7 +34,7 @@ constraints:
     {
       agent: ({ kind, resource }) => {
         if (!isReturning || kind !== 'start') return null;
-        return { durationMs: 2000, ...(resource === 'backup' && { exitCode: 1, takesEffect: false }) };
+        return { durationMs: 2000, ...(resource === failing && { exitCode: 1, takesEffect: false }) };
       },
     },
   );

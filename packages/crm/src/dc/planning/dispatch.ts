@@ -36,6 +36,8 @@ export interface DispatchInput extends ConfiguredState {
   readonly unconfirmed: readonly InstanceKey[];
   /** The attribute changes since the previous plan, for the event log. */
   readonly attributeChanges: ChangedAttributes | null;
+  /** True if a move no longer waits for its destination. No announced plan has had that move. */
+  readonly endsWait?: boolean;
   /** Returns a new operation id that is unique in the cluster. */
   readonly nextOperationId: () => string;
 }
@@ -75,13 +77,13 @@ export function dispatchOf(input: DispatchInput): Dispatch | null {
   return { ...dispatch, announce, because: announce === null || isTriggered ? null : input.attributeChanges };
 }
 
-/** Announces the plan's changes once per trigger, when work other than probes and monitors begins. */
+/** Announces the plan's changes once per trigger or ended wait, when work other than probes and monitors begins. */
 function announcement(
-  { state, plan, configuration, attributeChanges }: DispatchInput,
+  { state, plan, configuration, attributeChanges, endsWait }: DispatchInput,
   operations: readonly DispatchedOperation[],
 ): PlanAnnouncement | null {
   const { triggers, announcedTriggers } = state.transition;
-  const isNew = attributeChanges !== null || triggers === 0 || announcedTriggers !== triggers;
+  const isNew = endsWait || attributeChanges !== null || triggers === 0 || announcedTriggers !== triggers;
   const changes = operations.some(({ kind }) => kind !== 'probe' && kind !== 'monitor');
   if (!isNew || !changes) return null;
   return guarded(state, 'describing a plan', () => announcementOf(plan, configuration));
