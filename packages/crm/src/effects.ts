@@ -216,6 +216,8 @@ export type InputBody =
       readonly commandId: string;
       readonly unreadable: (NeededSecret & { readonly reason: string }) | null;
     }
+  /** A secret that the last check of a fence device used has another value now. */
+  | { readonly type: 'device-secret-changed' }
   /** Replaces the problems that one part of this node has found. */
   | { readonly type: 'problems'; readonly source: string; readonly problems: readonly NodeProblem[] }
   /** The previous manager's agents have ended, except for the `inheritedOperations` that it had `launched`. */

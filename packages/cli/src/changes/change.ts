@@ -119,6 +119,14 @@ export function exitCodeOfOutcome(outcome: Outcome | null): ExitCode {
   return outcome?.settled === false ? EXIT.timedOut : EXIT.done;
 }
 
+function adviceAfter({ errors }: Outcome, program: string): string {
+  const kinds = errors.map(({ kind }) => kind);
+  if (kinds.includes('fencing')) return marked`For the cause, run on a remaining node: [[${program} events]]`;
+  if (kinds.includes('not-powered-on'))
+    return 'Check the power supply of the host and its fence device, or power the host on by hand.';
+  return marked`For the cause and the fix, run: [[${program} status]]`;
+}
+
 function printOutcome(
   context: CommandContext,
   answer: CommandAnswer,
@@ -136,12 +144,7 @@ function printOutcome(
   }
   for (const line of state) terminal.print(line);
   printMoves(context, outcome);
-  if (outcome.errors.length > 0) {
-    const advice = outcome.errors.some(({ kind }) => kind === 'fencing')
-      ? marked`For the cause, run on a remaining node: [[${program} events]]`
-      : marked`For the cause and the fix, run: [[${program} status]]`;
-    return terminal.print(dim(advice));
-  }
+  if (outcome.errors.length > 0) return terminal.print(dim(adviceAfter(outcome, program)));
   const took = describeDuration(tookMs);
   if (!outcome.settled) {
     terminal.print(warn(`The cluster has not settled after ${took}. The change is still in progress.`));

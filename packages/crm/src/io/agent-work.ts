@@ -48,6 +48,8 @@ export class AgentRunner {
   readonly #fenceRuns: FenceRuns;
   /** The health check in progress for each device, as the JSON of its request. */
   readonly #checks = new Map<string, string>();
+  /** The values of the secrets that the checks of the devices have used, by name. */
+  readonly #checkedSecrets = new Map<string, string | undefined>();
   #checkCount = 0;
   /**
    * The operation IDs of the routine power status check in progress. Cleared when fencing or an urgent power query
@@ -102,8 +104,13 @@ export class AgentRunner {
     }
   }
 
-  refreshSecrets(): Promise<void> {
-    return this.#resources.refreshSecrets();
+  /** Updates the recurring monitors, and tells the core if a check of a fence device is outdated. Never rejects. */
+  async refreshSecrets(): Promise<void> {
+    await this.#resources.refreshSecrets();
+    for (const [name, checked] of this.#checkedSecrets) {
+      const { value } = await resolveSecrets(this.#ports, { value: name }).catch(() => ({ value: checked }));
+      if (value !== checked && this.#checkedSecrets.delete(name)) this.#feed({ type: 'device-secret-changed' });
+    }
   }
 
   setObserving(isObserving: boolean): void {
@@ -221,6 +228,7 @@ export class AgentRunner {
     try {
       await this.#ports.fencing.prepare(agent);
       const secrets = await this.#secretsOf(work);
+      for (const [parameter, name] of Object.entries(work.secrets)) this.#checkedSecrets.set(name, secrets[parameter]);
       const result = await this.#ports.fencing.execute({
         operationId,
         device,

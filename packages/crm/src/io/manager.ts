@@ -120,7 +120,7 @@ export interface RunningManager extends ClusterService {
   noteAlertTest(alert: string): void;
   /** Returns everything that needs a secret, or `null` before the cluster is bootstrapped. */
   secretUses(): readonly SecretUse[] | null;
-  /** Gives the current values of their secrets to this node's recurring monitors. Starts and stops nothing. */
+  /** Gives the current values of their secrets to this node's recurring monitors and device checks. Starts and stops nothing. */
   refreshSecrets(): void;
   /** Replaces the problems that `source`, a part of this node, has found. They appear in the verdict of every member. */
   reportProblems(source: string, problems: readonly NodeProblem[]): void;

@@ -35,6 +35,7 @@ type LocalReport = Input &
     | 'recurring-report'
     | 'fence-ended'
     | 'device-checked'
+    | 'device-secret-changed'
     | 'device-tested'
     | 'power-checked'
     | 'described'
@@ -196,6 +197,9 @@ export class LocalWorkHandler {
         effects.send.push({ type: 'device-checked', device, working, reason, durationMs });
         return this.powerChecks.noteChecked(device, working, replica, effects);
       }
+      case 'device-secret-changed':
+        this.#checkedDevices = '';
+        return this.follow(replica, effects);
       case 'device-tested': {
         const { device, failedFor, onFor, reason } = input;
         if (replica.inSync) effects.send.push({ type: 'device-tested', device, failedFor, onFor, reason });

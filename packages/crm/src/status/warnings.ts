@@ -4,6 +4,8 @@ import {
   deviceDefects,
   devicesFor,
   drbdConstraintsToAdd,
+  type FenceDevice,
+  splitSecrets,
   unfencingDevices,
   unsafeRequirements,
   untiedDrbdUsers,
@@ -166,7 +168,18 @@ function unfencingWarnings({ state, configuration }: StatusInput): Warning[] {
   });
 }
 
-function deviceStep(id: string, { distrustReason, misreportedNodes, failsDespiteChecks }: DeviceRecord): StepDraft {
+/** A new value of a shared secret would break the other devices that use it. */
+const sharedSecretAdvice = ({ id, parameters }: FenceDevice, working: readonly FenceDevice[]): readonly string[] =>
+  Object.entries(splitSecrets(parameters).secrets).flatMap(([key, name]) => {
+    const users = working.filter((other) => Object.values(splitSecrets(other.parameters).secrets).includes(name));
+    if (users.length === 0) return [];
+    const own = `${id}-${key}`;
+    return t`Do not change the secret ${name}, which works for ${listed(users.map((each) => each.id))}. For another value, run \`nyxctl secret set ${own}\`, and then \`nyxctl fence-device set ${id} ${key}='{ secret: ${own} }'\`.`;
+  });
+
+function deviceStep(device: FenceDevice, record: DeviceRecord, working: readonly FenceDevice[]): StepDraft {
+  const { id } = device;
+  const { distrustReason, misreportedNodes, failsDespiteChecks } = record;
   const test = { type: 'test-fencing' } as const;
   const cleanup = { type: 'cleanup' } as const;
   if (misreportedNodes?.length)
@@ -185,7 +198,11 @@ function deviceStep(id: string, { distrustReason, misreportedNodes, failsDespite
       cleanup,
     );
   return nextStepOf(
-    t`Repair the fence device: check its network, and its address, user and password in \`nyxctl config show\`. To correct them, use \`nyxctl fence-device set ${id} KEY=VALUE\`, or \`nyxctl secret set NAME\` for a secret. For a diagnosis, and after the repair, run: [[nyxctl fence-device test ${id}]]`,
+    joinSentences([
+      t`Repair the fence device: check its network, and its address, user and password in \`nyxctl config show\`. To correct them, use \`nyxctl fence-device set ${id} KEY=VALUE\`, or \`nyxctl secret set NAME\` for a secret.`,
+      ...sharedSecretAdvice(device, working),
+      t`For a diagnosis, and after the repair, run: [[nyxctl fence-device test ${id}]]`,
+    ]),
     test,
   );
 }
@@ -208,6 +225,7 @@ function fencingWarnings(input: StatusInput): DetailedWarning[] {
     );
   }
   const devices = configuration?.fencing.devices ?? [];
+  const working = devices.filter(({ id }) => state.devices[id]?.state === 'working');
   for (const device of devices) {
     const defect = deviceDefects(devices).get(device.id);
     if (defect) {
@@ -225,7 +243,7 @@ function fencingWarnings(input: StatusInput): DetailedWarning[] {
     const summary = record.distrustReason
       ? t`fence device ${device.id} is no longer trusted`
       : t`fence device ${device.id} is not working`;
-    const nextStep = deviceStep(device.id, record);
+    const nextStep = deviceStep(device, record, working);
     warnings.push({
       ...warning('NYX_CLUSTER_FENCING_FAILS', `${summary}: ${renderPhrase(error)}`, nextStep.text),
       // The wording of an agent's error changes between checks, which must not end an acknowledgment.

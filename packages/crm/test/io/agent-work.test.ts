@@ -5,12 +5,12 @@ import type { AgentWork, InputBody } from '../../src/effects.ts';
 import { AgentRunner } from '../../src/io/agent-work.ts';
 import type { KernelAnswer, OperationExecutorPort } from '../../src/ports.ts';
 
-const check = (ip: string): AgentWork => ({
+const check = (ip: string, secrets = {}): AgentWork => ({
   type: 'check-device',
   device: 'power',
   agent: 'fence_test',
   parameters: { ip },
-  secrets: {},
+  secrets,
   timeoutMs: 1000,
 });
 
@@ -25,6 +25,7 @@ function slowDevices(kernel: KernelAnswer = 'silent') {
   }[] = [];
   const fed: InputBody[] = [];
   const cancelled: string[] = [];
+  const secrets = new Map<string, string>();
   const runner = new AgentRunner(
     {
       executor: { onRecurringReport: () => () => {} } as unknown as OperationExecutorPort,
@@ -53,7 +54,7 @@ function slowDevices(kernel: KernelAnswer = 'silent') {
         prepare: () => Promise.resolve(),
       },
       describeAgent: () => Promise.resolve(null),
-      resolveSecret: (name) => (name === 'on-hung-disk' ? new Promise<string>(() => {}) : ''),
+      resolveSecret: (name) => (name === 'on-hung-disk' ? new Promise<string>(() => {}) : (secrets.get(name) ?? '')),
       network: { kernelAnswer: () => Promise.resolve(kernel) },
       heardMsAgo: () => Promise.resolve(1000),
     },
@@ -61,7 +62,7 @@ function slowDevices(kernel: KernelAnswer = 'silent') {
     (input) => fed.push(input),
     silentLog,
   );
-  return { runner, asked, fed, cancelled };
+  return { runner, asked, fed, cancelled, secrets };
 }
 
 test('skips a device check while the previous one is running, and runs the next one', async () => {
@@ -87,6 +88,18 @@ test('checks a device again after its parameters change, and uses only the new r
   for (const { request, end } of asked) end(request.parameters.ip === '10.0.0.1' ? 'no such host' : '');
   await expect.poll(() => fed).toHaveLength(1);
   expect(fed).toMatchObject([{ working: true }]);
+});
+
+test('reports a changed secret of a checked device once, and no other secret', async () => {
+  const { runner, asked, fed, secrets } = slowDevices();
+  runner.carryOut(check('10.0.0.1', { password: 'bmc' }));
+  await expect.poll(() => asked).toHaveLength(1);
+  secrets.set('webhook', 'new');
+  await runner.refreshSecrets();
+  expect(fed).toEqual([]);
+  secrets.set('bmc', 'new');
+  await Promise.all([runner.refreshSecrets(), runner.refreshSecrets()]);
+  expect(fed).toEqual([{ type: 'device-secret-changed' }]);
 });
 
 const use = (device: string) => ({

@@ -75,6 +75,26 @@ describe('a missing secret', () => {
   });
 });
 
+describe('a secret that two fence devices share', () => {
+  const shared = document().replaceAll('power_timeout: 3', 'power_timeout: 3, password: { secret: key }');
+
+  it('is checked at once after a change, and is not to be changed while it works for one of them', () => {
+    let broken: readonly string[] = [];
+    const scene = Scene.started({ document: shared, deviceWorks: (target) => !broken.includes(target) });
+    scene.runFor(10_000);
+    const adviceAfterChange = (...unreachable: readonly string[]) => {
+      broken = unreachable;
+      for (const node of NODES) scene.host(node).manager?.take({ type: 'device-secret-changed' });
+      scene.runFor(3000);
+      return problemsOf(scene).map(({ nextStep }) => nextStep?.text);
+    };
+    expect(adviceAfterChange('node-1')).toEqual([
+      expect.stringMatching(/Do not change the secret key, which works for power-2.*{ secret: power-1-password }/),
+    ]);
+    expect(adviceAfterChange(...NODES).join()).toMatch(/^Repair the fence device(?!.*Do not change)/);
+  });
+});
+
 describe('a ban that prevents a failover', () => {
   const banned = (avoid: string): string =>
     document(`constraints:\n  - { locate: service, avoid: ${avoid}, score: must }\n`);

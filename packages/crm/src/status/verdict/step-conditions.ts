@@ -33,10 +33,7 @@ export const withStepConditions = (facts: HealthFacts, drafts: readonly ProblemD
       const caveat = t`No reachable node can write to its disk, so a recovery reports an error, and lasts only until Nyx restarts.`;
       return { ...problem, nextStep: nextStepOf(joinSentences([caveat, nextStep.text])) };
     }
-    const resumption =
-      unblocksResources(facts, problem) || resumesRecovery(facts, problem)
-        ? t`The following step lets pending recoveries proceed, which can interrupt a service.`
-        : null;
+    const resumption = resumptionCaution(facts, problem);
     const text = joinSentences([resumption ?? (restoresNode(problem) ? caution : null), nextStep.text]);
     const blocker = blockerOf(problem);
     if (blocker) {
@@ -93,6 +90,14 @@ function blockersIn(facts: HealthFacts, problems: readonly ProblemDraft[]) {
 /** Whether the step lets a node run services again. */
 const restoresNode = (problem: ProblemDraft): boolean =>
   ['node', 'standby', 'failure', 'data'].includes(problem.kind) || excludesNode(problem);
+
+function resumptionCaution(facts: HealthFacts, problem: ProblemDraft): string | null {
+  if (unblocksResources(facts, problem))
+    return t`The repair lets pending recoveries proceed, which can interrupt a service.`;
+  return resumesRecovery(facts, problem)
+    ? t`A cleanup lets pending recoveries proceed, which can interrupt a service.`
+    : null;
+}
 
 /**
  * A node that cannot launch agents catches up on the stops that it has missed once it is repaired. Without fencing, its
