@@ -60,7 +60,10 @@ function waitsOf(cluster: ObservedCluster, eager: Plan, patient: Plan): (move: O
     siteOf,
   );
 
-  return ({ arrivals, prerequisites, beneficiaries, isInterrupted }) => {
+  return ({ arrivals, prerequisites, beneficiaries, isInterrupted, isPartlyThere }) => {
+    const obstacles = arrivals.flatMap((site) => blocked.get(keyOf(site)) ?? []);
+    // To wait, that part would have to move to the old node and back, and the two plans could alternate forever.
+    if (isPartlyThere) return isInterrupted ? undefined : obstacles[0];
     const there = prerequisites.flatMap((site) => onSite.get(keyOf(site)) ?? []);
     // Restarting in place is better than waiting for a slow start. Nothing else turns back a move or a recovery that has begun.
     if (isInterrupted) return there.find(({ event }) => event === 'start');
@@ -68,7 +71,7 @@ function waitsOf(cluster: ObservedCluster, eager: Plan, patient: Plan): (move: O
       ...there,
       ...arrivals.flatMap((site) => delayed.get(keyOf(site)) ?? []).map(({ id }) => delays.get(id)),
       ...beneficiaries.flatMap((resource) => anywhere.get(resource) ?? []),
-      ...arrivals.flatMap((site) => blocked.get(keyOf(site)) ?? []),
+      ...obstacles,
     ][0];
   };
 }

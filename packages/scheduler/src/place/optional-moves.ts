@@ -3,6 +3,7 @@
 import type { LostBy } from '../plan/comparison.ts';
 import type { Affected } from './affected.ts';
 import type { Comparison } from './criteria.ts';
+import type { Fit } from './fit.ts';
 import { arrivalsIn, type Forecast, runningIn } from './forecast.ts';
 import { isNeed } from './links.ts';
 import type { Link, Placeable } from './placeable.ts';
@@ -17,12 +18,14 @@ export interface OptionalMove {
   readonly node: string;
   /** The resources that the move brings to a new node, including those that it makes room for. */
   readonly arrivals: readonly Site[];
-  /** The arrivals, and the resources that they need or prefer on their new nodes. */
+  /** The arrivals, and the resources that they need on their new nodes. Unless `isInterrupted`, also those that they prefer. */
   readonly prerequisites: readonly Site[];
   /** The resources that the move makes room for, and all that they need. */
   readonly beneficiaries: readonly string[];
   /** True if a part of the service has failed or is being stopped, so that staying would not spare its clients. */
   readonly isInterrupted: boolean;
+  /** True if a part of the service is already active on its new node, so that staying would move that part. */
+  readonly isPartlyThere: boolean;
 }
 
 export interface Site {
@@ -51,6 +54,9 @@ export function optionalMoveOf(
     ].map(({ id }) => id);
   const arrivals = arrivalsIn(best, stay);
   const ofService = new Set(affected.filter(isInterruptedWith).map((each) => each.placeable));
+  const own = arrivals.filter((each) => ofService.has(each.placeable));
+  const isInterrupted = own.some(({ fit }) => runningMembers(fit).some(({ isGoingDown }) => isGoingDown));
+  const isAwaited = (link: Link): boolean => (isInterrupted ? isNeed(link) : link.score > 0);
   return {
     key: [unit.members[0]?.id, placeable.promotes !== null, stay.fit.node.name, best.fit.node.name].join(' '),
     resource: placeable.id,
@@ -58,7 +64,7 @@ export function optionalMoveOf(
     arrivals: arrivals.map((each) => ({ resource: each.placeable.id, node: each.fit.node.name })),
     prerequisites: arrivals.flatMap((each) =>
       // The parts of a service are arrivals themselves, so following their links to each other would only repeat them.
-      withPrimaries(each.placeable, ({ score, primary }) => score > 0 && !ofService.has(primary)).map((resource) => ({
+      withPrimaries(each.placeable, (link) => isAwaited(link) && !ofService.has(link.primary)).map((resource) => ({
         resource,
         node: each.fit.node.name,
       })),
@@ -66,12 +72,17 @@ export function optionalMoveOf(
     beneficiaries: arrivals.flatMap((each) =>
       ofService.has(each.placeable) ? [] : withPrimaries(each.placeable, isNeed),
     ),
-    isInterrupted: arrivals.some(
-      ({ placeable: own, fit }) =>
-        ofService.has(own) && fit.unit.members.slice(0, fit.running).some(({ isGoingDown }) => isGoingDown),
-    ),
+    isInterrupted,
+    isPartlyThere: own.some((each) => isActiveThere(each.placeable, each.fit)),
   };
 }
+
+const runningMembers = ({ unit, running }: Fit) => unit.members.slice(0, running);
+
+/** All units of a promoted role are active on the nodes of all primaries, so the node of another unit does not count. */
+const isActiveThere = ({ units }: Placeable, fit: Fit): boolean =>
+  runningMembers(fit).some(({ activeOn, isJustStopped }) => !isJustStopped && activeOn.includes(fit.node)) &&
+  units.every((unit) => unit === fit.unit || unit.currentNode !== fit.node);
 
 const isInterruptedWith = ({ isOfService, influence }: Affected): boolean => isOfService || influence === 'dependent';
 

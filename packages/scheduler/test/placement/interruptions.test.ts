@@ -269,6 +269,59 @@ check('an optional move', [
   ],
 ]);
 
+const BESIDE_CACHE = {
+  resources: ['cache', 'ip'],
+  now: '| ip',
+  constraints: [colocate('ip', 'cache', 500), locate('cache', 'n1', MUST)],
+};
+
+check('the start of a resource that is only preferred', [
+  ['holds back a service that works', BESIDE_CACHE, 'cache | ip'],
+  ['but not one that has failed', { ...BESIDE_CACHE, now: '| ip!' }, 'cache ip |'],
+  [
+    'nor one whose move has begun',
+    { ...BESIDE_CACHE, now: '|', more: { justStopped: [{ resource: 'ip', node: 'n2' }] } },
+    'cache ip |',
+  ],
+]);
+
+const SPLIT = plus(
+  { ...FAILBACK, resources: [...FAILBACK.resources, 'app'], now: 'app | server ip' },
+  colocate('app', 'ip'),
+  locate('ip', 'n1', 500),
+);
+
+const TWO_PRIMARIES = {
+  nodes: 3,
+  resources: [clone('server'), promotable('db')],
+  now: 'db* | db* | db',
+  scores: { db: [5, 500, 50] },
+  constraints: [colocate('promoted db', 'server', 10)],
+};
+
+check('a part that already runs on the destination', [
+  ['is not moved away to wait', SPLIT, 'server ip app | server'],
+  [
+    'nor to restart in place',
+    { ...SPLIT, now: 'app | server', more: { justStopped: [{ resource: 'ip', node: 'n2' }] } },
+    'server ip app | server',
+  ],
+  [
+    'unless the rest could not start there',
+    plus(
+      { ...SPLIT, resources: [...SPLIT.resources, primitive('setup', STOPPED)], now: 'server app | server ip' },
+      after('setup', 'ip', { symmetrical: false }),
+    ),
+    'server | server ip app',
+  ],
+  ['is not demoted if it is the better of two primaries', TWO_PRIMARIES, 'server db | server db* | server db'],
+  [
+    'but a second primary that is wanted ends no wait',
+    { ...TWO_PRIMARIES, resources: [clone('server'), promotable('db', { 'promoted-max': '2' })] },
+    'server db* | server db* | server db',
+  ],
+]);
+
 const WITH_DISK = plus(
   { ...FAILBACK, resources: [...FAILBACK.resources, 'app'], now: '| server ip app' },
   colocate('app', 'ip'),
