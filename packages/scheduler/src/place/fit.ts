@@ -155,8 +155,7 @@ function runsOn(allocation: Allocation, unit: Unit, member: number, node: Placem
 /** Counts the other units of the placeable on the node. Those that still wait there have no precedence over one that is there too. */
 function siblingsOn({ allocation }: Context, placeable: Placeable, unit: Unit, node: PlacementNode): number {
   if (placeable.units.length === 1) return 0;
-  // The promotions of a clone are interchangeable, so each is on all nodes that have one.
-  const isThere = placeable.promotes ? unit.members[0]?.activeOn.includes(node) : unit.currentNode === node;
+  const isThere = unit.currentNode === node;
   let siblings = 0;
   for (const other of allocation.unitsOn(placeable, node)) {
     const hasPrecedence = !isThere || other.members[0]?.isFixed || allocation.positionOf(other) !== 'waiting';

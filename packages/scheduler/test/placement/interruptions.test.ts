@@ -322,6 +322,19 @@ check('a part that already runs on the destination', [
   ],
 ]);
 
+check('one of two primaries', [
+  [
+    'waits for the replica that is to take its role',
+    {
+      nodes: 3,
+      resources: [promotable('db', { 'promoted-max': '2' })],
+      now: 'db* | db* |',
+      scores: TWO_PRIMARIES.scores,
+    },
+    'db* | db* | db',
+  ],
+]);
+
 const WITH_DISK = plus(
   { ...FAILBACK, resources: [...FAILBACK.resources, 'app'], now: '| server ip app' },
   colocate('app', 'ip'),
