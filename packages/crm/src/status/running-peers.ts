@@ -24,7 +24,7 @@ export function runningPeerSteps(input: StatusInput, peer: string): readonly str
     ];
   if (!answeringPeers.includes(peer)) return null;
   return [
-    t`${peer} is powered on, but its heartbeats do not arrive. If nyxd does not run there, run: [[${peer}# systemctl start nyxd]].`,
+    t`${peer} is powered on, but does not answer the heartbeats. If nyxd does not run there, run: [[${peer}# systemctl start nyxd]].`,
     t`If nyxd runs there, a firewall drops the heartbeats. Allow UDP port ${ports} on ${self.name} and on ${peer}.`,
   ];
 }

@@ -135,7 +135,7 @@ describe('why', () => {
       quorate: false,
     });
     expect(reasons(why(model, 'web'))).toEqual([
-      'this partition has no quorum because nyx-primary is offline (without-quorum is stop)',
+      'this partition has no quorum because nyx-primary is absent (without-quorum is stop)',
     ]);
   });
 

@@ -263,8 +263,8 @@ function withoutQuorum(lookup: PlanIndex): Cause {
     away.length === 0
       ? t`this partition has no quorum (without-quorum is ${noQuorumPolicy})`
       : away.length === 1
-        ? t`this partition has no quorum because ${listed(away)} is offline (without-quorum is ${noQuorumPolicy})`
-        : t`this partition has no quorum because ${listed(away)} are offline (without-quorum is ${noQuorumPolicy})`,
+        ? t`this partition has no quorum because ${listed(away)} is absent (without-quorum is ${noQuorumPolicy})`
+        : t`this partition has no quorum because ${listed(away)} are absent (without-quorum is ${noQuorumPolicy})`,
     {
       remedy: remedy({
         instructions:

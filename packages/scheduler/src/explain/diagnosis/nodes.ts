@@ -34,7 +34,8 @@ function unavailabilityOf({ model, plan }: Pick<PlanIndex, 'model' | 'plan'>, na
   }
   if (verdict && !verdict.online) {
     return {
-      say: (nodes) => (nodes.length > 1 ? t`${listed(nodes)} are offline` : t`${listed(nodes)} is offline`),
+      // Not "offline": the node may be running behind a firewall.
+      say: (nodes) => (nodes.length > 1 ? t`${listed(nodes)} are absent` : t`${listed(nodes)} is absent`),
       remedy: back,
     };
   }
