@@ -1,5 +1,5 @@
 import { execSync } from 'node:child_process';
-import { chmodSync, chownSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { chmodSync, chownSync, existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
@@ -15,7 +15,10 @@ const problems = () =>
     secretsDirectory: at('etc/secrets'),
     keyFile: at('keys/cluster.key'),
     apiDirectory: at('api'),
+    configurationFile: at('etc/nyx.yaml'),
   });
+
+const commandOf = (found: Awaited<ReturnType<typeof problems>>): string => found[0]?.remedy.split('`')[1] ?? 'false';
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'nyx-directories-'));
@@ -46,6 +49,24 @@ it.skipIf(!isRoot)('reports all directories of another user as one problem, unti
   chmodSync(at('keys'), 0o777);
   const found = await problems();
   expect(found).toHaveLength(1);
-  execSync(found[0]?.remedy.split('`')[1] ?? 'false');
+  execSync(commandOf(found));
+  expect(await problems()).toEqual([]);
+});
+
+it('reports a directory that others can have linked elsewhere, and its command removes only the link', async () => {
+  writeFileSync(at('api/ledger'), '');
+  rmSync(at('etc/secrets'), { recursive: true });
+  symlinkSync(at('api'), at('etc/secrets'));
+  expect(await problems()).toEqual([]);
+  chmodSync(at('etc'), 0o777);
+  execSync(commandOf(await problems()));
+  expect(['etc/secrets', 'api/ledger'].map((name) => existsSync(at(name)))).toEqual([false, true]);
+});
+
+it.skipIf(!isRoot)("reports another user's configuration file, until its command has run", async () => {
+  writeFileSync(at('etc/nyx.yaml'), '');
+  expect(await problems()).toEqual([]);
+  chownSync(at('etc/nyx.yaml'), NOBODY, NOBODY);
+  execSync(commandOf(await problems()));
   expect(await problems()).toEqual([]);
 });

@@ -40,7 +40,7 @@ import { SharedSecrets } from '@nyx/secrets';
 import { cryptographicRandom, monotonicClock, wallClock } from './clocks.ts';
 import { layOutPrograms } from './cluster-programs.ts';
 import type { DaemonOptions } from './command-line.ts';
-import { watchDirectories } from './directory-problems.ts';
+import { type PrivatePaths, watchDirectories } from './directory-problems.ts';
 import { DrbdWatch } from './disk/drbd-watch.ts';
 import { shareDrbdLayouts } from './disk/share-drbd-layouts.ts';
 import { startDoctor } from './doctor.ts';
@@ -347,10 +347,10 @@ const apiDirectoryIn = (stateDirectory: string): string => join(stateDirectory, 
 
 function reportDirectories(
   { keyFile, self }: LocalConfiguration['settings'],
-  { secretsDirectory, stateDirectory }: { readonly secretsDirectory: string; readonly stateDirectory: string },
+  options: Omit<PrivatePaths, 'keyFile' | 'apiDirectory'> & { readonly stateDirectory: string },
   manager: RunningManager,
 ): void {
-  const paths = { keyFile, secretsDirectory, apiDirectory: apiDirectoryIn(stateDirectory) };
+  const paths = { ...options, keyFile, apiDirectory: apiDirectoryIn(options.stateDirectory) };
   void watchDirectories(self, paths, (problems) => manager.reportProblems('directories', problems));
 }
 

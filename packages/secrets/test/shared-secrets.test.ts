@@ -351,6 +351,17 @@ describe('a file that is not private', () => {
     },
   );
 
+  it('is only missing if others can have linked its directory elsewhere, so that no advice touches the files there', async () => {
+    const [secrets, other] = [fixture.pathOf('a', 'secrets'), fixture.pathOf('a', 'other')];
+    mkdirSync(other);
+    for (const name of ['bmc', 'ledger']) writeFileSync(`${other}/${name}`, 'data');
+    rmSync(secrets, { recursive: true });
+    symlinkSync(other, secrets);
+    chmodSync(fixture.pathOf('a'), 0o777);
+    await fixture.on('a').check();
+    expect(fixture.problems('a')).toEqual([expect.stringContaining('the secret bmc is missing')]);
+  });
+
   it('is reported, refused and sent to no node if others can write it, until the secret is set again', async () => {
     expect(await codesAfter(0o620)).toEqual(['NYX_HOST_SECRET_WRITABLE']);
     await expect(fixture.on('a').read('bmc')).rejects.toMatchObject({ code: 'NYX_HOST_SECRET_WRITABLE' });

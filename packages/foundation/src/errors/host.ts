@@ -20,7 +20,7 @@ export const HOST_ERRORS = {
   },
   NYX_HOST_DIRECTORY_WRITABLE: {
     meaning:
-      "Users other than root own or can write a directory of secrets or keys. Nyx keeps using root's own files in it.",
+      "Users other than root own or can write a directory of secrets or keys, or the configuration file. Nyx keeps using root's own files.",
     remedy: 'Make root the owner of the directory, remove the write permission of other users, and check its files.',
   },
   NYX_HOST_SECRET_NOT_STORED: {

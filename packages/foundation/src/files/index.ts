@@ -11,7 +11,7 @@ export {
 export { isReadFault, LastGood } from './last-good.ts';
 export { overwrite } from './overwrite.ts';
 export { previousFileOf, RotatingFile, readRotatedJson } from './rotating-file.ts';
-export { exposureOf, isPlanted, isSharedDirectory, readSecretFile } from './secret-file.ts';
+export { exposureOf, isPlanted, isRedirected, isSharedDirectory, readSecretFile } from './secret-file.ts';
 export {
   createDirectories,
   ensureOwnDirectory,

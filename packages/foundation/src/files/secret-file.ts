@@ -36,6 +36,10 @@ export const isSharedDirectory = (
     () => false,
   );
 
+/** True if `path` leads through a symbolic link that another user may have made. Never rejects. */
+export const isRedirected = (path: string): Promise<boolean> =>
+  withTrustedPath(path, async () => false).catch(isRefusedPath);
+
 /** True if `path` is not a regular file, or if another user may have linked it there. Never rejects. */
 export const isPlanted = (path: string): Promise<boolean> =>
   withPlainFile(path, async () => false).catch(isRefusedPath);

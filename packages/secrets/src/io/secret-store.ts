@@ -14,6 +14,7 @@ import {
   exposureOf,
   isPlanted,
   isReadFault,
+  isRedirected,
   LastGood,
   readSecretFile,
   replaceFile,
@@ -196,8 +197,7 @@ export class SecretStore {
   async #scan(): Promise<void> {
     const modified = new Map<string, number>();
     const exposures = new Map<string, FileAccess>();
-    const listed = (await readdir(this.#directory).catch(() => [])).filter(isStorableName);
-    for (const name of new Set([...listed, ...this.#modified.keys()])) {
+    for (const name of await this.#namesToScan()) {
       const beforeMs = this.#modified.get(name);
       const path = join(this.#directory, name);
       const modifiedMs = await stat(path).then(
@@ -219,6 +219,13 @@ export class SecretStore {
     }
     this.#modified = modified;
     this.#exposures = exposures;
+  }
+
+  /** Behind another user's link, the files can be any. They are no secrets, and no advice may remove or change them. */
+  async #namesToScan(): Promise<ReadonlySet<string>> {
+    if (await isRedirected(this.#directory)) return new Set();
+    const listed = (await readdir(this.#directory).catch(() => [])).filter(isStorableName);
+    return new Set([...listed, ...this.#modified.keys()]);
   }
 
   async #save(known: ReadonlyMap<string, Known>): Promise<void> {

@@ -78,6 +78,24 @@ describe('a missing secret', () => {
 describe('a secret that two fence devices share', () => {
   const shared = document().replaceAll('power_timeout: 3', 'power_timeout: 3, password: { secret: key }');
 
+  it('is named by the device that fails because a node refuses its file', () => {
+    const scene = Scene.started({ document: shared, deviceWorks: () => false });
+    const problem = {
+      code: 'NYX_HOST_SECRET_WRITABLE',
+      message: 'refused',
+      remedy: 'Restrict it.',
+      subject: 'chat key',
+    };
+    scene
+      .host('node-1')
+      .manager?.take({ type: 'problems', source: 'secrets', problems: [{ ...problem, nodes: ['node-1'] }] });
+    scene.runFor(10_000);
+    expect(problemsOf(scene).filter(({ code }) => code === 'NYX_CLUSTER_FENCING_FAILS')).toMatchObject([
+      { nodes: ['node-1'], nextStep: { text: expect.stringMatching(/^Repair the fence device/) } },
+      { nodes: ['node-2'], nextStep: { text: 'First solve this problem: refused.' } },
+    ]);
+  });
+
   it('is checked at once after a change, and is not to be changed while it works for one of them', () => {
     let broken: readonly string[] = [];
     const scene = Scene.started({ document: shared, deviceWorks: (target) => !broken.includes(target) });

@@ -1,13 +1,14 @@
-/** Makes one problem of a secret that nodes lack, and of all that fails because of it. */
+/** Ties all that fails because of a missing or refused secret to that secret's problem. */
 
 import { withoutNumber } from '@nyx/config';
 import type { SecretUse } from '@nyx/contract';
-import { type ProblemDraft, worstSeverity, worstState } from '@nyx/contract/problems';
-import { listed, type NyxErrorCode, t } from '@nyx/foundation';
+import { nextStepOf, type ProblemDraft, worstSeverity, worstState } from '@nyx/contract/problems';
+import { listed, type NyxErrorCode, t, withPeriod } from '@nyx/foundation';
 import { secretUses } from '../secret-uses.ts';
 import type { HealthFacts } from './health-facts.ts';
 
 const MISSING: NyxErrorCode = 'NYX_HOST_SECRET_MISSING';
+const REFUSED: NyxErrorCode = 'NYX_HOST_SECRET_WRITABLE';
 
 /** The kinds of problems that a service has when an agent of it cannot be launched. */
 const OF_LAUNCHES: readonly ProblemDraft['kind'][] = ['outage', 'resource', 'failover'];
@@ -29,6 +30,20 @@ export function withMissingSecrets(facts: HealthFacts, problems: readonly Proble
     return secretProblem(name, nodes, alike[0]?.nextStep ?? null, effects);
   });
   return [...others, ...merged];
+}
+
+/** Lets each problem that a refused secret causes refer to that secret's problem. That one stays apart, as a matter of security. */
+export function withRefusedSecrets(facts: HealthFacts, problems: readonly ProblemDraft[]): readonly ProblemDraft[] {
+  const reports = problems.filter(({ code }) => code === REFUSED);
+  if (reports.length === 0 || !facts.configuration) return problems;
+  const uses = secretUses({ instances: [] }, facts.configuration);
+  return problems.map((problem) => {
+    const root = reports.find(({ identity: [, names], nodes = [] }) =>
+      uses.some((use) => String(names).split(' ').includes(use.secret) && failsWithout(use, nodes, problem)),
+    );
+    if (!root) return problem;
+    return { ...problem, nextStep: nextStepOf(t`First solve this problem: ${withPeriod(root.summary)}`) };
+  });
 }
 
 const unlaunchedResource = ({ code, identity: [resource] }: ProblemDraft): string | null =>

@@ -12,7 +12,7 @@ import type { HealthFacts } from './health-facts.ts';
 import { whileObserving } from './observing-problems.ts';
 import { outageCondition, withGaps, withOutages } from './outage-problems.ts';
 import { resourceProblems } from './resource-problems.ts';
-import { withMissingSecrets } from './secret-problems.ts';
+import { withMissingSecrets, withRefusedSecrets } from './secret-problems.ts';
 import { withStepConditions } from './step-conditions.ts';
 
 /** Returns the status of `facts` with its verdict and services. It does not run the scheduler. */
@@ -38,7 +38,7 @@ export function withVerdict(facts: HealthFacts): StatusView {
 function problemsOf(facts: HealthFacts): readonly HealthProblem[] {
   const { status, assessments } = facts;
   const found = withGaps(facts, withOutages(facts, [...clusterProblems(facts), ...resourceProblems(facts)]));
-  const all = [...withMissingSecrets(facts, found), ...banProblems(facts)];
+  const all = [...withMissingSecrets(facts, withRefusedSecrets(facts, found)), ...banProblems(facts)];
   // A node without a manager is the reason why services cannot be checked, and the headline names them.
   const isExplained = all.some(({ kind, severity }) => kind === 'node' && severity === 'unknown');
   const drafts = all.filter(({ kind, severity }) => !(isExplained && kind === 'outage' && severity === 'unknown'));
