@@ -125,13 +125,25 @@ export function staying({ best, lostBy }: Ranking, stay: Forecast, criterion: Cr
 const highestPriority = ({ ranks }: Context, all: readonly Affected[]): number =>
   all.reduce((highest, { placeable }) => Math.max(highest, ranks.get(placeable)?.servicePriority ?? 0), -Infinity);
 
+/** Returns the affected placeables whose service, as a whole, has a higher score with the move than without it. */
+function betterScoredIn({ context, affected }: Comparison, best: Forecast, stay: Forecast): ReadonlySet<Affected> {
+  const serviceOf = ({ placeable }: Affected) => context.ranks.get(placeable)?.service ?? placeable;
+  const gains = new Map<ReturnType<typeof serviceOf>, number>();
+  for (const [index, each] of affected.entries()) {
+    const scoreIn = ofOutcome(index, ({ weighed }) => sumOf(weighed));
+    gains.set(serviceOf(each), (gains.get(serviceOf(each)) ?? 0) + scoreIn(best) - scoreIn(stay));
+  }
+  return new Set(affected.filter((each) => (gains.get(serviceOf(each)) ?? 0) > 0));
+}
+
 /** Returns the separated resources that the move would take off their nodes, without a better score for them elsewhere. */
-const displacedIn = ({ affected }: Comparison, best: Forecast, stay: Forecast): readonly Affected[] =>
-  affected.filter(({ influence }, index) => {
-    const [moved, kept] = [best.outcomes[index], stay.outcomes[index]];
-    if (influence !== 'other' || !moved || !kept) return false;
-    return stayingIn(moved) < stayingIn(kept) && sumOf(moved.weighed) <= sumOf(kept.weighed);
+function displacedIn(comparison: Comparison, best: Forecast, stay: Forecast): readonly Affected[] {
+  const betterScored = betterScoredIn(comparison, best, stay);
+  return comparison.affected.filter((each, index) => {
+    const stayers = ofOutcome(index, stayingIn);
+    return each.influence === 'other' && stayers(best) < stayers(stay) && !betterScored.has(each);
   });
+}
 
 /** Returns the separated placeables whose service has a lower priority than the resources that the move would interrupt. */
 function outrankedIn(comparison: Comparison, best: Forecast, stay: Forecast): ReadonlySet<Placeable> {
@@ -141,23 +153,22 @@ function outrankedIn(comparison: Comparison, best: Forecast, stay: Forecast): Re
   return new Set(other.filter((each) => highestPriority(context, [each]) < highest).map(({ placeable }) => placeable));
 }
 
-/** False if the placeable would only run on another node, with no more members and no better score. */
-const gains = (moved?: Outcome, kept?: Outcome): boolean =>
+const runsMore = (moved?: Outcome, kept?: Outcome): boolean =>
   moved !== undefined &&
   kept !== undefined &&
-  (sumOf(moved.weighed) > sumOf(kept.weighed) ||
-    moved.placeable.parts.some((_, member) => runningIn(moved, member) > runningIn(kept, member)));
+  moved.placeable.parts.some((_, member) => runningIn(moved, member) > runningIn(kept, member));
 
 /** Returns a separated resource that the move would displace, although it has a higher priority than all that the move serves. */
 export function outrankingIn(comparison: Comparison, best: Forecast, stay: Forecast): Placeable | undefined {
   const { context, affected } = comparison;
   const displaced = displacedIn(comparison, best, stay);
+  const betterScored = betterScoredIn(comparison, best, stay);
   const arriving = new Set(arrivalsIn(best, stay).map(({ placeable }) => placeable));
   const served = affected.filter(
     (each, index) =>
       arriving.has(each.placeable) &&
       !displaced.includes(each) &&
-      (each.influence !== 'other' || gains(best.outcomes[index], stay.outcomes[index])),
+      (each.influence !== 'other' || betterScored.has(each) || runsMore(best.outcomes[index], stay.outcomes[index])),
   );
   return displaced.find((each) => highestPriority(context, [each]) > highestPriority(context, served))?.placeable;
 }

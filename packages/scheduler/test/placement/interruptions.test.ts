@@ -100,6 +100,12 @@ const GUARDED = {
   now: 'shop | batch',
   constraints: [separate('shop', 'batch')],
 };
+const HELD_BY_SCORES = {
+  resources: ['batch', promotable('db'), ranked('shop', 100)],
+  now: 'db* shop | batch db',
+  scores: { db: [10_000, 1000] },
+  constraints: [separate('shop', 'batch'), colocate('shop', 'promoted db'), locate('shop', 'n2', 5000)],
+};
 const FAILING_BACK = plus(GUARDED, locate('batch', 'n1', 5000));
 
 check('a separated resource of higher priority', [
@@ -113,14 +119,10 @@ check('a separated resource of higher priority', [
   ['unlike one of the same priority', { ...FAILING_BACK, resources: ['batch', 'shop'] }, 'batch | shop'],
   ['yields to a move', plus(GUARDED, move('batch', 'n1')), 'batch | shop'],
   ['trades nodes for its own preference', plus(GUARDED, locate('shop', 'n2', 5000)), 'batch | shop'],
+  ['but not if its promotion scores outweigh that preference', HELD_BY_SCORES, 'db* shop | batch db'],
   [
-    'but not if its promotion scores outweigh that preference',
-    {
-      resources: ['batch', promotable('db'), ranked('shop', 100)],
-      now: 'db* shop | batch db',
-      scores: { db: [10_000, 1000] },
-      constraints: [separate('shop', 'batch'), colocate('shop', 'promoted db'), locate('shop', 'n2', 5000)],
-    },
+    'also if both preferences together outweigh those scores',
+    plus(HELD_BY_SCORES, locate('batch', 'n1', 5000)),
     'db* shop | batch db',
   ],
   [
