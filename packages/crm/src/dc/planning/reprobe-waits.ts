@@ -13,6 +13,7 @@ import { assumingUnchanged } from '../../replicated/model/instance-model.ts';
 import { actionsFor } from '../../replicated/rules/safety.ts';
 import { type ClusterState, isRestartingInPlace } from '../../replicated/state/cluster-state.ts';
 import { mayRunAt, mayRunOn } from '../../replicated/state/instance-queries.ts';
+import { readyActions } from './next-steps.ts';
 
 /** A cancellation of a monitor prepares a change of role. */
 const ENDING_KINDS: readonly GraphAction['kind'][] = ['stop', 'demote', 'migrateTo', 'cancel'];
@@ -44,15 +45,18 @@ export function awaitsReprobe(
   );
   // The second plan is made only if it is needed.
   let unchanged: Schedule | null = null;
+  let unhindered: readonly GraphAction[] | null = null;
   return ({ kind, recordedAs, node }) => {
     const begins = kind === 'start' || kind === 'promote';
     if (!begins && !ENDING_KINDS.includes(kind)) return false;
-    // A resource that has to start anyway does not wait for a better node to return. It does wait for a probe,
-    // which may find its place taken.
-    const isOnAnyNode = begins && probed.length === 0;
     unchanged ??= schedule(assumingUnchanged({ ...model, nodes }, state, probed));
-    return !actionsFor(unchanged.graph.actions, recordedAs).some(
-      (other) => other.kind === kind && (isOnAnyNode || other.node === node),
-    );
+    const alike = actionsFor(unchanged.graph.actions, recordedAs).filter((other) => other.kind === kind);
+    // A resource that has to start anyway does not wait for a better node to return.
+    if (begins && probed.length === 0) return alike.length === 0;
+    const same = alike.find((other) => other.node === node);
+    if (!same || !begins) return !same;
+    // A probe may find a resource that has to make room first.
+    unhindered ??= readyActions(unchanged, [{ isFor: () => true, skips: (each) => !ENDING_KINDS.includes(each.kind) }]);
+    return !unhindered.includes(same);
   };
 }
