@@ -29,6 +29,10 @@ export interface Database {
   onDebian13?(page: string): string;
   /** A shell script that leaves a stopped node with the data of a new installation. */
   readonly erase: string;
+  /** The data directory, if the agent notices that its files were replaced. It may be a pattern of the shell. */
+  readonly directory?: string;
+  /** A shell script that deletes a stopped node's data, but not the agent's own file beside it. */
+  readonly loseData?: string;
   /** A shell script that replaces a stopped node's data with a base backup of it. */
   readonly baseBackup?: string;
   /** A shell script that gives a stopped former primary more commits than its successor has. */

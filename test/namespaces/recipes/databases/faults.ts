@@ -231,7 +231,7 @@ async function restore({ pair }: Trial, nodes: readonly string[], outage: () => 
 /** Follows the status and the recipe until the nodes have these roles. The primary has the newest data. */
 async function recoverAs(trial: Trial, roles: Roles, damage: Damage): Promise<void> {
   const { database, pair } = trial;
-  if (database.sortKeyOf) await choosePrimary(pair, database.sortKeyOf);
+  if (database.sortKeyOf) await choosePrimary(trial);
   else if (damage[roles.replica] === database.erase) await database.resumeAlone?.(pair, roles.primary);
   expect(await pair.untilPromoted()).toEqual(roles);
   const needsCopy = database.breakReplica && Object.keys(damage).length > 0;
@@ -240,11 +240,12 @@ async function recoverAs(trial: Trial, roles: Roles, damage: Damage): Promise<vo
 }
 
 /** Compares the data and chooses a node as the status says, unless a current standby takes over by itself. */
-async function choosePrimary(pair: DatabasePair, sortKeyOf: (description: string) => string): Promise<void> {
+async function choosePrimary({ database, pair }: Trial, knownNewest?: string): Promise<void> {
   const step = await pair.untilAdvisedOrPromoted(`”. ${pair.nodes[1]} has “`);
   if (!step) return void (await pair.ask(pair.nodes[0] ?? '', 'nyxctl cleanup'));
-  const keyOf = (node: string): string => sortKeyOf(step.text.match(new RegExp(`${node} has “(.*?)”`))?.[1] ?? '');
-  const [chosen = ''] = pair.nodes.toSorted((one, other) => (keyOf(one) > keyOf(other) ? -1 : 1));
+  const keyOf = (node: string): string =>
+    database.sortKeyOf?.(step.text.match(new RegExp(`${node} has “(.*?)”`))?.[1] ?? '') ?? '';
+  const chosen = knownNewest ?? pair.nodes.toSorted((one, other) => (keyOf(one) > keyOf(other) ? -1 : 1))[0] ?? '';
   // The cleanup reports a former primary that needs a new copy as a failure.
   await pair.ask(chosen, step.commands.join('\n').replaceAll('NODE', chosen));
 }
@@ -293,6 +294,56 @@ const restoreOfEmptyPrimary: Fault = async (trial, roles) => {
   await trial.check('blackout, and restore of the last primary without its data');
 };
 
+/** Stops the database, changes its files, and starts it. Nyx keeps its state. */
+async function whileStopped({ database, pair }: Trial, damage: Damage): Promise<void> {
+  const [first = ''] = pair.nodes;
+  await pair.run(first, `nyxctl stop ${database.id} --yes`);
+  for (const node of pair.nodes) await pair.run(node, damage[node] ?? '');
+  // The command reports a node that waits for a choice.
+  await pair.ask(first, `nyxctl start ${database.id}`);
+}
+
+/** Copies the data of `node` to `/root/older`, and lets the database commit more. */
+async function keepOlderData(trial: Trial, roles: Roles, node: string): Promise<void> {
+  const copy = `rsync -a --delete ${trial.database.directory}/ /root/older/`;
+  await whileStopped(trial, { [node]: `command -v rsync || apt-get install -y rsync; ${copy}` });
+  expect(await trial.pair.untilRedundant()).toEqual(roles);
+  await trial.writer.untilProgress();
+}
+
+/** The descriptions cannot tell that the last primary's data is older, so the operator chooses the replica. */
+async function damagePrimary(trial: Trial, roles: Roles, script: string): Promise<void> {
+  await whileStopped(trial, { [roles.primary]: script });
+  await choosePrimary(trial, roles.replica);
+  expect(await trial.pair.untilRedundant()).toEqual(swapped(roles));
+}
+
+const olderDataOnPrimary: Fault = async (trial, roles) => {
+  const { directory } = trial.database;
+  if (!directory) return;
+  await keepOlderData(trial, roles, roles.primary);
+  await damagePrimary(trial, roles, `rsync -a --delete /root/older/ ${directory}/`);
+  await trial.check('older data copied over that of the primary');
+};
+
+const primaryLosesData: Fault = async (trial, roles) => {
+  if (!trial.database.loseData) return;
+  await damagePrimary(trial, roles, trial.database.loseData);
+  await trial.check('data files of the primary deleted');
+};
+
+const olderDataOnReplica: Fault = async (trial, roles) => {
+  const { directory } = trial.database;
+  if (!directory) return;
+  await keepOlderData(trial, roles, roles.replica);
+  const replaced = `cd ${directory}; find . -mindepth 1 -delete; cp -a /root/older/. .`;
+  const copied = `rm -rf /root/older; cp -a ${directory} /root/older; ${replaced}`;
+  await whileStopped(trial, { [roles.primary]: copied, [roles.replica]: replaced });
+  await choosePrimary(trial);
+  expect(await trial.pair.untilRedundant()).toEqual(roles);
+  await trial.check('both directories replaced, that of the replica with older data');
+};
+
 /** One fault at a time. */
 export const SINGLE_FAULTS: readonly Fault[] = [killedPrimary, primaryWithoutPower, replicaWithoutPower, switchover];
 
@@ -308,6 +359,9 @@ export const FURTHER_FAULTS: readonly Fault[] = [
   restoreOfBaseBackup,
   restoreWithEmptyHost,
   restoreOfEmptyPrimary,
+  olderDataOnPrimary,
+  primaryLosesData,
+  olderDataOnReplica,
   stopOfFrozenReplica,
   failoverTest,
   killedReplica,

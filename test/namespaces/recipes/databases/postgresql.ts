@@ -1,4 +1,5 @@
 /** Connects the PostgreSQL recipe to the test of the recipes. */
+import { expect } from 'vitest';
 import { POSTGRESQL_VERSION } from '../../../../tools/lab/packages.ts';
 import { SERVICE_ADDRESS } from '../../../../tools/lab/topology.ts';
 import type { Database } from './database.ts';
@@ -19,6 +20,8 @@ ${'CHECKPOINT; SELECT pg_switch_wal();\n'.repeat(3)}CHECKPOINT;
 ALTER SYSTEM RESET wal_keep_size;
 SELECT pg_reload_conf();`;
 
+const SETTINGS = '/var/lib/postgresql/*/main/postgresql.auto.conf';
+
 const asSuperuser = (statements: string): string =>
   `runuser -u postgres -- psql -v ON_ERROR_STOP=1 <<'END'\n${statements}\nEND`;
 
@@ -28,6 +31,7 @@ export const postgresql: Database = {
   read: `${CLIENT} -c 'SELECT n FROM written'`,
   kill: 'kill -KILL "$(head -n 1 /var/lib/postgresql/*/main/postmaster.pid)"',
   erase: `cd /var/lib/postgresql/*/; rm -r main; runuser -u postgres -- /usr/lib/postgresql/*/bin/initdb --no-sync main`,
+  directory: '/var/lib/postgresql/*/main',
   delayReplica: `runuser -u postgres -- psql -c 'SELECT pg_wal_replay_pause()' -c 'SELECT pg_sleep(15)' -c 'SELECT pg_wal_replay_resume()' >/dev/null 2>&1 &`,
 
   onDebian13: (page) => page.replaceAll(/\b15\b/g, '17'),
@@ -69,7 +73,11 @@ export const postgresql: Database = {
             (each) => JSON.stringify(each).includes(reason) && each.nextStep?.text.includes('rebuild-replica'),
           ),
       );
-    await pair.run(replica, `nyxctl standby ${replica} --yes`);
+    await pair.run(replica, `nyxctl standby ${replica} --yes; echo 'max_wal_senders = 5' | tee -a ${SETTINGS}`);
+    expect(await pair.ask(replica, `nyxctl unstandby ${replica}; nyxctl status --details`)).toMatch(
+      /max_wal_senders\s+is\s+lower/,
+    );
+    await pair.run(replica, `sed -i '$d' ${SETTINGS}; nyxctl standby ${replica} --yes; nyxctl cleanup`);
     await pair.run(primary, asSuperuser(REMOVE_WAL));
     // This command and the cleanup report the failed start.
     await pair.ask(replica, `nyxctl unstandby ${replica}`);

@@ -19,6 +19,8 @@ export const redis: Database = {
   read: `${CLIENT} -h ${SERVICE_ADDRESS} smembers written`,
   kill: 'kill -KILL "$(cat /run/redis/redis-server.pid)"',
   erase: 'rm -r /var/lib/redis/*',
+  directory: '/var/lib/redis',
+  loseData: 'rm -rf /var/lib/redis/appendonlydir /var/lib/redis/dump.rdb',
 
   sortKeyOf: (description) => (description === 'unused' ? '' : description),
 
