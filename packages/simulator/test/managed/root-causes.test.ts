@@ -52,6 +52,17 @@ describe('a missing secret', () => {
     expect(scene.alerts).toEqual(ONE_ALERT_AND_ITS_END);
   });
 
+  it('is to be set only after the repair of a directory that others control', () => {
+    const scene = Scene.started();
+    const problem = { code: 'NYX_HOST_DIRECTORY_WRITABLE', message: 'linked', remedy: 'Remove it.', nodes: ['node-1'] };
+    scene.host('node-1').manager?.take({ type: 'problems', source: 'directories', problems: [problem] });
+    setMissing(scene, ['node-1']);
+    scene.runFor(3000);
+    expect(problemsOf(scene).map(({ nextStep }) => nextStep?.text)).toContain(
+      'First solve this problem: linked. Set it.',
+    );
+  });
+
   it('does not hide the failure of a device that its node never uses', () => {
     const text = document().replaceAll('power_timeout: 3', 'power_timeout: 3, password: { secret: key }');
     const scene = Scene.started({ document: text, deviceWorks: (target) => target !== 'node-1' });

@@ -3,12 +3,14 @@
 import { withoutNumber } from '@nyx/config';
 import type { SecretUse } from '@nyx/contract';
 import { nextStepOf, type ProblemDraft, worstSeverity, worstState } from '@nyx/contract/problems';
-import { listed, type NyxErrorCode, t, withPeriod } from '@nyx/foundation';
+import { joinSentences, listed, type NyxErrorCode, t } from '@nyx/foundation';
 import { secretUses } from '../secret-uses.ts';
 import type { HealthFacts } from './health-facts.ts';
+import { solveFirst } from './wording.ts';
 
 const MISSING: NyxErrorCode = 'NYX_HOST_SECRET_MISSING';
 const REFUSED: NyxErrorCode = 'NYX_HOST_SECRET_WRITABLE';
+const SHARED: NyxErrorCode = 'NYX_HOST_DIRECTORY_WRITABLE';
 
 /** The kinds of problems that a service has when an agent of it cannot be launched. */
 const OF_LAUNCHES: readonly ProblemDraft['kind'][] = ['outage', 'resource', 'failover'];
@@ -27,7 +29,11 @@ export function withMissingSecrets(facts: HealthFacts, problems: readonly Proble
       OF_LAUNCHES.includes(kind) && !failure && own.length > 0 && own.every((id) => services.includes(id));
     const effects = [...direct, ...others.filter(isIndirect)];
     others = others.filter((problem) => !effects.includes(problem));
-    return secretProblem(name, nodes, alike[0]?.nextStep ?? null, effects);
+    // Another user could take the new value away again, or has linked the directory to where none can be stored.
+    const exposed = problems.find((each) => each.code === SHARED && each.nodes?.some((node) => nodes.includes(node)));
+    const step = alike[0]?.nextStep ?? null;
+    const nextStep = exposed && step ? nextStepOf(joinSentences([solveFirst(exposed), step.text])) : step;
+    return secretProblem(name, nodes, nextStep, effects);
   });
   return [...others, ...merged];
 }
@@ -42,7 +48,7 @@ export function withRefusedSecrets(facts: HealthFacts, problems: readonly Proble
       uses.some((use) => String(names).split(' ').includes(use.secret) && failsWithout(use, nodes, problem)),
     );
     if (!root) return problem;
-    return { ...problem, nextStep: nextStepOf(t`First solve this problem: ${withPeriod(root.summary)}`) };
+    return { ...problem, nextStep: nextStepOf(solveFirst(root)) };
   });
 }
 

@@ -7,6 +7,7 @@ import { isBanProblem } from './ban-problems.ts';
 import { withDatabaseStep } from './database-steps.ts';
 import type { HealthFacts } from './health-facts.ts';
 import { withPrimaryFirst } from './stale-replica-steps.ts';
+import { solveFirst } from './wording.ts';
 
 /** Showing details solves nothing, so such a step also names a problem of these kinds, which has a real step. */
 const LIMITS_PLACEMENT: readonly ProblemDraft['kind'][] = ['node', 'standby', 'maintenance', 'resource'];
@@ -36,10 +37,7 @@ export const withStepConditions = (facts: HealthFacts, drafts: readonly ProblemD
     const resumption = resumptionCaution(facts, problem);
     const text = joinSentences([resumption ?? (restoresNode(problem) ? caution : null), nextStep.text]);
     const blocker = blockerOf(problem);
-    if (blocker) {
-      const first = t`First solve this problem: ${withPeriod(blocker.summary)}`;
-      return { ...problem, nextStep: nextStepOf(joinSentences([first, text])) };
-    }
+    if (blocker) return { ...problem, nextStep: nextStepOf(joinSentences([solveFirst(blocker), text])) };
     const fencing = hasCode(problem, 'NYX_CLUSTER_NODE_UNFIT') ? fencingStep(facts, problem, problems) : null;
     return {
       ...problem,

@@ -1,5 +1,5 @@
 /** The sentences that the headline and the problems share. */
-import { listed, t } from '@nyx/foundation';
+import { listed, t, withPeriod } from '@nyx/foundation';
 
 const SENTENCES = {
   down: (names, isOne) => (isOne ? t`${names} is down.` : t`${names} are down.`),
@@ -19,3 +19,7 @@ export type StatedCondition = keyof typeof SENTENCES;
 
 export const stateSentence = (condition: StatedCondition, names: readonly string[]): string =>
   SENTENCES[condition](listed(names), names.length === 1);
+
+/** Begins a next step that would fail, or be unsafe, while another problem lasts. */
+export const solveFirst = ({ summary }: { readonly summary: string }): string =>
+  t`First solve this problem: ${withPeriod(summary)}`;
