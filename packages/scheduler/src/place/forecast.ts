@@ -26,7 +26,8 @@ export interface Outcome {
  * Sorts the scores of the fits by their weight.
  *
  * On `home`, the stickiness of a service counts in full, also for members that have no influence or are being stopped, which a
- * restart relies on. `home` is `null` if the service is on another node, because a member that cannot run must not draw it back.
+ * restart relies on. `home` is `null` if the service is on another node, because a member that cannot run, or that its move has
+ * stopped, must not draw it back.
  */
 export function outcomeOf(affected: Affected, fits: readonly Fit[], home: PlacementNode | null): Outcome {
   const { placeable, influence, isOfService, weighsPromotion } = affected;
@@ -38,7 +39,9 @@ export function outcomeOf(affected: Affected, fits: readonly Fit[], home: Placem
     for (let member = 0; member < fit.ratings.length; member += 1) {
       for (const preference of fit.ratings[member]?.preferences ?? []) {
         const isStickiness = preference.kind === 'stickiness';
-        if (member >= fit.running && !(isStickiness && isOfService && fit.node === home)) continue;
+        const staysHome = isStickiness && isOfService && fit.node === home;
+        const hasLeft = isStickiness && isOfService && fit.unit.members[member]?.isJustStopped;
+        if ((member >= fit.running || hasLeft) && !staysHome) continue;
         const counts =
           preference.kind === 'promotion'
             ? isHeard && weighsPromotion

@@ -324,6 +324,19 @@ check('a part that already runs on the destination', [
   ],
 ]);
 
+check('the stickiness of parts that a move has stopped', [
+  [
+    'does not draw back the part that has arrived',
+    {
+      resources: ['ip', 'app', 'proxy'].map((id) => primitive(id, { 'resource-stickiness': '100' })),
+      now: 'ip |',
+      constraints: [colocate('app', 'ip'), colocate('proxy', 'app')],
+      more: { justStopped: ['app', 'proxy'].map((resource) => ({ resource, node: 'n2' })) },
+    },
+    'ip app proxy |',
+  ],
+]);
+
 check('one of two primaries', [
   [
     'waits for the replica that is to take its role',
