@@ -3,6 +3,6 @@ caught-by: --cluster --scenario sites --seeds 30 --from 50
 edits:
   - file: packages/scheduler/src/place/criteria.ts
     find: |
-      outranked.size === 0
+      unheard.size === 0
     replace: |
       true

@@ -88,7 +88,7 @@ function followersOfReplicas(
 
 /**
  * Returns `decided` and then the affected placeables, in the order of their decisions. With the scope `service`, only those of the
- * same service. A chain of resources that avoid each other is followed for one step.
+ * same service. A chain of resources that avoid each other is followed for one step, and for a second one to a higher priority.
  */
 export function affectedBy(
   context: Context,
@@ -130,8 +130,14 @@ function affectedWithout(
   const hasInfluence = (link: Link): boolean =>
     mayMove(link) && !(unit.currentNode && awaitsScore(context, link, unit.currentNode));
   const dependents = withNeeds([], (link) => hasInfluence(link) && !link.isUnpromoted);
-  const avoiding = followers(dependents, (link) => hasInfluence(link) && (link.score <= -INFINITY || isNeed(link)));
-  const heard = withNeeds([...dependents, ...avoiding], hasInfluence);
+  const avoiding = (placeables: Iterable<Placeable>): readonly Placeable[] =>
+    followers(placeables, (link) => hasInfluence(link) && (link.score <= -INFINITY || isNeed(link)));
+  const near = withNeeds([...dependents, ...avoiding(dependents)], hasInfluence);
+  const priorityOf = (placeable: Placeable): number => ranks.get(placeable)?.servicePriority ?? 0;
+  // A resource that is down displaces those that avoid it, as in any failover.
+  const running = [...near].filter(({ units }) => units.some(({ currentNode }) => currentNode));
+  const outranking = avoiding(running).filter((each) => !near.has(each) && priorityOf(each) > priorityOf(decided));
+  const heard = outranking.length === 0 ? near : withNeeds([...near, ...outranking], hasInfluence);
   // Without influence, a resource outside the service matters only to one that needs a new node.
   const canStay = unit.currentNode !== null;
   const all = withNeeds(

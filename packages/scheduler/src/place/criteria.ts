@@ -6,7 +6,7 @@
 import type { PlacementStrategy } from '../model/options.ts';
 import { INFINITY } from '../model/score.ts';
 import { type Criterion, isMove, type LostBy, type Preference } from '../plan/comparison.ts';
-import type { Affected } from './affected.ts';
+import type { Affected, Influence } from './affected.ts';
 import type { Context } from './fit.ts';
 import { arrivalsIn, bansIn, type Forecast, type Outcome, runningIn, stayingIn } from './forecast.ts';
 import { type Placeable, type PlacementNode, sumOf, type Unit } from './placeable.ts';
@@ -42,7 +42,8 @@ function* testsOf(comparison: Comparison): Generator<Test> {
   // Most units have only finite scores, and skip the tests for the others.
   const hasStrong = forecasts.some(({ outcomes }) => outcomes.some(({ weighed }) => weighed.some(isStrong)));
 
-  if (context.retries.size > 0) yield* retryTests(comparison);
+  const retries = context.retries.size > 0 ? [...retryTests(comparison)] : [];
+  yield* retries.filter(({ influence }) => influence !== 'other');
   for (const test of losses) if (test.criterion === 'dependents') yield test;
   for (const [index, { placeable: role, isOfService }] of affected.entries()) {
     const failedOn = role.promotes?.failedOn;
@@ -60,6 +61,8 @@ function* testsOf(comparison: Comparison): Generator<Test> {
     yield* preferenceTests(comparison, 'move', isMove);
     yield* preferenceTests(comparison, 'must-stay', ({ kind, score }) => kind === 'stickiness' && score >= INFINITY);
   }
+  // The retry of a separated service must not keep it from yielding to a failover or a move.
+  yield* retries.filter(({ influence }) => influence === 'other');
   if (placeable.perNode > 1) yield own('spread', ({ fit }) => -siblingCount(context, placeable, unit, fit.node));
   const mustPrefer = hasStrong ? [...preferenceTests(comparison, 'must-prefer', isMustPrefer)] : [];
   yield* mustPrefer.filter(({ influence }) => influence !== 'other');
@@ -92,7 +95,10 @@ export interface Ranking {
 export const stayIn = ({ unit, forecasts }: Comparison): Forecast | undefined =>
   forecasts.find(({ fit }) => fit.node === unit.currentNode);
 
-/** Chooses the best forecast. A separated resource of lower priority can hold the unit on its node, but never moves it. */
+/**
+ * Chooses the best forecast. A separated resource can hold the unit on its node, but never moves it if it has a lower priority, or
+ * if the move would only keep it from making a move of its own.
+ */
 export function compare(comparison: Comparison): Ranking {
   const { affected, forecasts } = comparison;
   const ranking = rank(comparison);
@@ -100,18 +106,20 @@ export function compare(comparison: Comparison): Ranking {
   const stay = stayIn(comparison);
   if (!best || !stay || best === stay) return ranking;
   const outranked = outrankedIn(comparison, best, stay);
-  if (outranked.size === 0) return ranking;
+  const unheard = new Set([...outranked, ...heldIn(comparison, best, stay)]);
+  if (unheard.size === 0) return ranking;
   const without = <Each extends { placeable: Placeable }>(all: readonly Each[]) =>
-    all.filter(({ placeable }) => !outranked.has(placeable));
+    all.filter(({ placeable }) => !unheard.has(placeable));
   const own = rank({
     ...comparison,
     affected: without(affected),
     forecasts: forecasts.map(({ fit, outcomes }) => ({ fit, outcomes: without(outcomes) })),
   });
   if (own.best?.fit !== stay.fit) return ranking;
-  const { placeable: served = comparison.placeable } =
-    arrivalsIn(best, stay).findLast(({ placeable }) => outranked.has(placeable)) ?? {};
-  return staying({ best, lostBy: own.lostBy }, stay, 'priority', served.id);
+  const served = arrivalsIn(best, stay).findLast(({ placeable }) => outranked.has(placeable));
+  return served
+    ? staying({ best, lostBy: own.lostBy }, stay, 'priority', served.placeable.id)
+    : { best: stay, lostBy: own.lostBy };
 }
 
 /** Returns the ranking in which `stay` wins instead of the best forecast. */
@@ -158,6 +166,18 @@ const runsMore = (moved?: Outcome, kept?: Outcome): boolean =>
   kept !== undefined &&
   moved.placeable.parts.some((_, member) => runningIn(moved, member) > runningIn(kept, member));
 
+/** Returns the separated placeables that would leave their nodes of their own accord, unless the move takes their destination. */
+const heldIn = ({ affected }: Comparison, best: Forecast, stay: Forecast): readonly Placeable[] =>
+  affected.flatMap(({ placeable, influence }, index) => {
+    const stayers = ofOutcome(index, stayingIn);
+    const isHeld =
+      influence === 'other' &&
+      stayers(best) > stayers(stay) &&
+      !runsMore(best.outcomes[index], stay.outcomes[index]) &&
+      placeable.units.every(({ currentNode }) => currentNode !== stay.fit.node);
+    return isHeld ? placeable : [];
+  });
+
 /** Returns a separated resource that the move would displace, although it has a higher priority than all that the move serves. */
 export function outrankingIn(comparison: Comparison, best: Forecast, stay: Forecast): Placeable | undefined {
   const { context, affected } = comparison;
@@ -198,14 +218,17 @@ const ofOutcome =
   };
 
 /** A unit that can stay does not leave for a forecast that relies on a retry. */
-function* retryTests(comparison: Comparison): Generator<Test> {
+function* retryTests(comparison: Comparison): Generator<Test & { readonly influence: Influence | undefined }> {
+  const { context, affected, forecasts } = comparison;
   const stay = stayIn(comparison);
   if (!stay) return;
-  for (const forecast of comparison.forecasts) {
-    const [resource] = arrivalsIn(forecast, stay).flatMap(
-      ({ placeable, fit }) => comparison.context.retries.get(placeable)?.get(fit.node.name) ?? [],
-    );
-    if (resource !== undefined) yield { criterion: 'retry', resource, measure: (each) => Number(each !== forecast) };
+  for (const forecast of forecasts) {
+    for (const { placeable, fit } of arrivalsIn(forecast, stay)) {
+      const resource = context.retries.get(placeable)?.get(fit.node.name);
+      if (resource === undefined) continue;
+      const influence = affected.find((each) => each.placeable === placeable)?.influence;
+      yield { criterion: 'retry', resource, measure: (each) => Number(each !== forecast), influence };
+    }
   }
 }
 

@@ -107,6 +107,11 @@ const HELD_BY_SCORES = {
   constraints: [separate('shop', 'batch'), colocate('shop', 'promoted db'), locate('shop', 'n2', 5000)],
 };
 const FAILING_BACK = plus(GUARDED, locate('batch', 'n1', 5000));
+const CHAIN = {
+  resources: ['batch', 'tool', ranked('shop', 100)],
+  now: 'batch shop | tool',
+  constraints: [separate('tool', 'batch'), separate('shop', 'tool'), locate('batch', 'n2', 5000)],
+};
 
 check('a separated resource of higher priority', [
   ['is not displaced by a preference', FAILING_BACK, 'shop | batch'],
@@ -143,6 +148,31 @@ check('a separated resource of higher priority', [
     'is not displaced to make room for a third one of lower priority',
     plus({ ...GUARDED, resources: [...GUARDED.resources, 'tool'] }, separate('tool', 'batch'), ban('tool', 'n1')),
     'shop | batch',
+  ],
+  ['is not displaced through a third one', CHAIN, 'batch shop | tool'],
+  [
+    'but yields to one that is down and gets room',
+    plus({ ...CHAIN, now: 'batch shop |' }, ban('tool', 'n2')),
+    'tool | batch shop',
+  ],
+  [
+    'unlike one of the same priority in that chain',
+    { ...CHAIN, resources: ['batch', 'tool', 'shop'] },
+    'tool | batch shop',
+  ],
+]);
+
+check('a separated service that moves for its promotion scores', [
+  [
+    'draws no service to its destination to prevent that',
+    {
+      resources: [primitive('batch', { 'resource-stickiness': '0' }), promotable('db'), 'shop'],
+      nodes: 3,
+      now: 'batch db | db* shop | db',
+      scores: { db: [null, 5, 10_000] },
+      constraints: [separate('shop', 'batch'), colocate('shop', 'promoted db')],
+    },
+    'batch db | db | db* shop',
   ],
 ]);
 
@@ -467,6 +497,12 @@ const VOLUME_ON_N2 = {
   constraints: [colocate('web', 'promoted w'), separate('mail', 'web')],
 };
 
+const HALF_RETRIED = {
+  resources: ['web', 'db', group('post', ['ip', 'mail'])],
+  now: 'db | ip',
+  constraints: [separate('post', 'db'), ban('mail', 'n2')],
+  more: retrying('mail', 'start', 'n1'),
+};
 const FAILED_TWICE = { ...VOLUME_ON_N2, more: failed('w', 'promote', 'n1', 'n2') };
 
 check('a retry', [
@@ -489,6 +525,16 @@ check('a retry', [
     'w | w* mail',
   ],
   ['until it has succeeded', { ...VOLUME_ON_N2, now: 'w | w* mail' }, 'w mail | w* web'],
+  [
+    'does not keep its service from yielding to a failover',
+    plus(HALF_RETRIED, colocate('web', 'db'), ban('web', 'n1')),
+    'ip mail | web db',
+  ],
+  [
+    'nor to a move',
+    plus({ ...HALF_RETRIED, resources: HALF_RETRIED.resources.slice(1) }, move('db', 'n2')),
+    'ip mail | db',
+  ],
   [
     'takes no capacity from a running resource',
     { ...ONE_FITS, resources: [using('a', 0), using('b', 9)], now: 'a', more: retrying('b', 'start', 'n1') },
