@@ -1,5 +1,6 @@
 /** Determines which node would take over each running resource, for the status. */
 
+import { primitiveOf, topLevelOf, withoutNumber } from '@nyx/config';
 import type { NyxErrorCode } from '@nyx/foundation';
 import { handlerObstacle, volumesNeedingPacemaker } from '../health/pacemaker-handlers.ts';
 import { fencingObstacle, isRuledOutWhenReady } from '../health/readiness.ts';
@@ -7,10 +8,11 @@ import type { ResourceAssessment } from '../health/services.ts';
 import { hasMaintenance, obstacleTo, recordsSuccessors } from '../health/takeover.ts';
 import { unavailability } from '../health/unavailable-nodes.ts';
 import { reportingOf } from '../replicated/reporting/journal.ts';
+import { isBanned } from '../replicated/rules/waivers.ts';
 import type { ConfiguredState } from '../replicated/state/cluster-state.ts';
 import { effectiveOverrides } from '../replicated/state/overrides.ts';
 import { usesWitness } from '../replicated/state/witness-terms.ts';
-import { isUncertainGap, type Obstacle, type RecordedGap } from '../reporting/service-events.ts';
+import { isUncertainGap, type RecordedGap } from '../reporting/service-events.ts';
 
 export interface TakeoverOutlook {
   /** They name only resources that are running. */
@@ -47,7 +49,16 @@ export function currentTakeovers(
   const running = [...assessments].filter(
     ([, { health, fault, nodes }]) => health.is === 'up' && !fault && nodes.length === 1,
   );
-  const isRechecked = (gap: Obstacle): boolean =>
+  const failed = state.instances.filter((each) => each.failures.length > 0 || isBanned(configuration, each));
+  const banned = new Set(
+    failed.flatMap((each) => {
+      const placed = primitiveOf(configuration, each.resource);
+      return placed && isBanned(configuration, each) ? `${topLevelOf(placed)} ${each.node}` : [];
+    }),
+  );
+  const isRechecked = (gap: RecordedGap): boolean =>
+    (gap.cause === 'failures' &&
+      !failed.some(({ resource, node }) => withoutNumber(resource) === gap.failedResource && node !== gap.node)) ||
     gap.cause === 'nodes-unavailable' ||
     gap.cause === 'quorum' ||
     (gap.isInMaintenance && !hasMaintenance(view)) ||
@@ -76,7 +87,7 @@ export function currentTakeovers(
     const others = available.filter((name) => name !== node);
     for (const id of held) {
       const to = recordsSuccessors(view) ? recorded.get(`${id} ${node}`) : others.length === 1 && others[0];
-      if (!to || !others.includes(to) || stranded.has(id)) continue;
+      if (!to || !others.includes(to) || stranded.has(id) || banned.has(`${id} ${to}`)) continue;
       const refused = needingPacemaker.find((volume) => volume.resource === id && volume.node === to);
       if (refused) gaps.push({ node, resources: [id], ...handlerObstacle(refused) });
       else successors.set(id, to);

@@ -122,6 +122,26 @@ it('a service whose monitor cannot be launched is not said to run', () => {
   }
 });
 
+it('the failover outlook follows a ban and its cleanup at once', () => {
+  let isBroken = false;
+  const scene = Scene.started({
+    agent: ({ operation, resource, node }) =>
+      isBroken && node === 'node-1' && operation === 'start' && resource === 'web' ? { exitCode: 1 } : null,
+  });
+  scene.runFor(3000);
+  isBroken = true;
+  scene.crash('web');
+  const promises = Array.from({ length: 200 }, () => {
+    scene.runFor(100);
+    return statusOf(scene).services[0]?.takeoverNode;
+  });
+  expect(promises).not.toContain('node-1');
+  expect(JSON.stringify(statusOf(scene).takeoverGaps)).toContain('have not been cleared');
+  scene.ask('node-2', { type: 'cleanup', resource: null, node: null });
+  scene.runFor(300);
+  expect(JSON.stringify(statusOf(scene).verdict)).not.toContain('have not been cleared');
+});
+
 it('fencing that waits for an earlier order says so', () => {
   const scene = Scene.started({ nodeCount: 4, deviceMs: 2000 });
   for (const node of ['node-3', 'node-4']) scene.ask('node-2', { type: 'fence', node, confirm: node });
