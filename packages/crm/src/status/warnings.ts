@@ -264,8 +264,13 @@ function fencingRepair({ state, configuration }: StatusInput, target: string): s
   const devices = configuration ? devicesFor(configuration, target) : [];
   const device = devices.find(({ id }) => state.devices[id]?.state === 'failing') ?? devices[0];
   if (!device) return [];
+  const [secret] = Object.values(splitSecrets(device.parameters).secrets);
   return [
-    t`Repair the fence device: check the network path to it, its password, and its permission to control power. Nyx retries automatically. To test it, run: [[nyxctl fence-device test ${device.id}]].`,
+    joinSentences([
+      t`Repair the fence device: check the network path to it, its password, and its permission to control power.`,
+      ...(secret ? [t`Only its secret can be changed now, with \`nyxctl secret set ${secret}\`.`] : []),
+      t`Nyx retries automatically. To test it, run: [[nyxctl fence-device test ${device.id}]].`,
+    ]),
   ];
 }
 

@@ -26,7 +26,7 @@ export const CLUSTER_ERRORS = {
     meaning:
       'The two nodes have lost contact. Changes are refused until the peer is back, fenced, or confirmed to be powered off.',
     remedy:
-      'Wait until the peer is fenced. If you have verified that it is powered off, confirm it with: [[nyxctl recover]]',
+      'Wait until the peer is fenced. If that fails, `nyxctl status` says how to repair it. If you have verified that the peer is powered off, confirm it with: [[nyxctl recover]]',
   },
   NYX_CLUSTER_PEER_ANSWERS: {
     meaning: 'A node that you confirmed as powered off still responds on a network.',

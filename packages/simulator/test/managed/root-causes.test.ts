@@ -122,6 +122,16 @@ describe('a secret that two fence devices share', () => {
     ]);
     expect(adviceAfterChange(...NODES).join()).toMatch(/^Repair the fence device(?!.*Do not change)/);
   });
+
+  it('is the only setting that a blocked failover offers to change', () => {
+    const scene = Scene.started({ document: shared, deviceWorks: (target) => target !== 'node-1' });
+    scene.runFor(10_000);
+    scene.kill('node-1');
+    scene.runFor(60_000);
+    const advice = JSON.stringify(scene.core('node-2').status().verdict);
+    expect(advice).toContain('nyxctl secret set key');
+    expect(advice).not.toContain('fence-device set');
+  });
 });
 
 describe('a ban that prevents a failover', () => {

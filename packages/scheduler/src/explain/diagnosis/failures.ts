@@ -109,7 +109,7 @@ export function tooManyFailures(lookup: PlanIndex, failure: NodeFailure): Cause 
       (timeoutMs !== null && last > 0
         ? t`${failed}, so it is banned from that node until ${momentWords(last + timeoutMs)} (failure-timeout)`
         : counts.some(({ isExpirySuspended }) => isExpirySuspended)
-          ? t`${failed}, so it is banned from that node (failure-timeout is suspended until the whole service runs)`
+          ? t`${failed}, so it is banned from that node (failure-timeout is suspended until the whole service runs and its retries have ended)`
           : t`${failed}, so it is banned from that node until a cleanup`),
   };
 }
