@@ -174,6 +174,7 @@ const heldIn = ({ affected }: Comparison, best: Forecast, stay: Forecast): reado
       influence === 'other' &&
       stayers(best) > stayers(stay) &&
       !runsMore(best.outcomes[index], stay.outcomes[index]) &&
+      stay.outcomes[index]?.fits.some(({ node }) => node === best.fit.node) &&
       placeable.units.every(({ currentNode }) => currentNode !== stay.fit.node);
     return isHeld ? placeable : [];
   });

@@ -160,6 +160,21 @@ check('a separated resource of higher priority', [
     { ...CHAIN, resources: ['batch', 'tool', 'shop'] },
     'tool | batch shop',
   ],
+  [
+    'keeps the node that it has just reached, while the others in the chain have yet to move',
+    {
+      resources: ['batch', 'tool', ranked('shop', 100)],
+      now: '| shop',
+      constraints: [separate('tool', 'batch'), separate('shop', 'tool'), locate('shop', 'n2', MUST)],
+      more: {
+        justStopped: [
+          { resource: 'batch', node: 'n1' },
+          { resource: 'tool', node: 'n2' },
+        ],
+      },
+    },
+    'tool | batch shop',
+  ],
 ]);
 
 check('a separated service that moves for its promotion scores', [
