@@ -180,6 +180,9 @@ export interface OutagePeriod {
 /** `periods` has the cause and the times for each service. The other times are those of the longest outage. */
 type Ended = { services: Names; periods: readonly OutagePeriod[]; downtimeMs: number | null; isEstimated: boolean };
 
+/** `onlyProbed` has the services whose client probe succeeds, although not all of their resources are known to run. */
+type Probed = { onlyProbed?: Names };
+
 const describeCause = (cause: Phrase | null | undefined): string | null =>
   cause ? t`Cause: ${withPeriod(renderPhrase(cause))}` : null;
 
@@ -215,21 +218,28 @@ export const SERVICE_EVENTS = {
       inParagraphs([joinSentences([describeDown(services, uncertain), describeCause(cause)]), renderPhrase(situation)]),
   ),
   // `stopped` lists the members that are stopped on purpose. With `count`, the downtime is the total of that many outages.
+  // `mayBeLonger`: an alert since their cause had `onlyProbed`.
   'service-back': event<
-    Ended & { nodes: Names; stopped?: Names; cause?: Phrase; fenced?: string; count?: number; isOnlyProbed?: boolean }
-  >('service-back', ({ services, nodes, downtimeMs, isEstimated, stopped, cause, fenced, count, isOnlyProbed }) =>
-    joinSentences([
-      isOnlyProbed
-        ? t`The client probe of ${listed(services)} succeeds, but not all resources are known to run. If another server is answering, the outage continues.`
-        : describeReturn(services, nodes, downtimeMs !== 0 && !stopped),
-      stopped ? t`Stopped on purpose: ${listed(stopped)}.` : null,
-      count ? t`There were ${count} outages in a row.` : null,
-      isOnlyProbed ? null : describeDowntime(downtimeMs, isEstimated),
-      describeCause(cause),
-      fenced ? withPeriod(describeUnavailable({ node: fenced, state: 'fenced' })) : null,
-    ]),
+    Ended &
+      Probed & { nodes: Names; stopped?: Names; cause?: Phrase; fenced?: string; count?: number; mayBeLonger?: true }
+  >(
+    'service-back',
+    ({ services, nodes, downtimeMs, isEstimated, stopped, cause, fenced, count, onlyProbed, mayBeLonger }) =>
+      joinSentences([
+        onlyProbed
+          ? t`The client probe of ${listed(services)} succeeds, but not all resources are known to run. If another server is answering, the outage continues.`
+          : describeReturn(services, nodes, downtimeMs !== 0 && !stopped),
+        stopped ? t`Stopped on purpose: ${listed(stopped)}.` : null,
+        count ? t`There were ${count} outages in a row.` : null,
+        onlyProbed ? null : describeDowntime(downtimeMs, isEstimated),
+        mayBeLonger && !onlyProbed
+          ? t`That leaves out the time in which only the client probe succeeded. If another server was answering, the outage was longer.`
+          : null,
+        describeCause(cause),
+        fenced ? withPeriod(describeUnavailable({ node: fenced, state: 'fenced' })) : null,
+      ]),
   ),
-  'problem-found': event<{ subjects: Names; texts: readonly Phrase[] }>('problem', ({ texts }) =>
+  'problem-found': event<Probed & { subjects: Names; texts: readonly Phrase[] }>('problem', ({ texts }) =>
     inParagraphs([
       ...texts.slice(0, PROBLEMS_MAX).map(renderPhrase),
       texts.length > PROBLEMS_MAX ? t`For all ${texts.length} problems, run: [[nyxctl status]]` : null,

@@ -264,11 +264,16 @@ function fencingRepair({ state, configuration }: StatusInput, target: string): s
   const devices = configuration ? devicesFor(configuration, target) : [];
   const device = devices.find(({ id }) => state.devices[id]?.state === 'failing') ?? devices[0];
   if (!device) return [];
-  const [secret] = Object.values(splitSecrets(device.parameters).secrets);
+  const secretsOf = ({ parameters }: typeof device): string[] => Object.values(splitSecrets(parameters).secrets);
+  const [secret] = secretsOf(device);
+  const sharing = (configuration?.fencing.devices ?? [])
+    .filter((other) => other.id !== device.id && secretsOf(other).some((name) => name === secret))
+    .map(({ id }) => id);
   return [
     joinSentences([
       t`Repair the fence device: check the network path to it, its password, and its permission to control power.`,
       ...(secret ? [t`Only its secret can be changed now, with \`nyxctl secret set ${secret}\`.`] : []),
+      ...(sharing.length > 0 ? [t`That also changes it for ${listed(sharing)}.`] : []),
       t`Nyx retries automatically. To test it, run: [[nyxctl fence-device test ${device.id}]].`,
     ]),
   ];

@@ -154,6 +154,34 @@ describe('a service that answers', () => {
     expect(scene.alerts.join()).not.toMatch(/is running again|downtime/);
   });
 
+  it.each(['a lost node', 'a crash'])(
+    'is not said to have been down only briefly after %s and a long repair',
+    (fault) => {
+      let isPortTaken = false;
+      const { scene, clients } = probed({
+        isUnjudged: true,
+        document: PROBED.replace(/( +web: .*\n)/, '$1      notice: { agent: "ocf:heartbeat:Dummy" }\n'),
+        agent: ({ resource, operation }) =>
+          isPortTaken && resource === 'notice' && operation !== 'stop'
+            ? { exitCode: operation === 'start' ? 1 : 7 }
+            : null,
+      });
+      isPortTaken = true;
+      clients.isRefused = true;
+      if (fault === 'a lost node') scene.kill('node-1');
+      scene.runFor(30_000);
+      clients.isRefused = false;
+      scene.runFor(100_000);
+      expect(scene.alerts.join()).toContain('The client probe of service succeeds, but');
+      clients.isRefused = true;
+      scene.runFor(2000);
+      isPortTaken = clients.isRefused = false;
+      scene.ask('node-2', { type: 'cleanup', resource: 'notice', node: null });
+      scene.runFor(70_000);
+      expect(scene.alerts.find((text) => text.includes('is running again'))).toContain('the outage was longer');
+    },
+  );
+
   it('is not down while its node is unreachable, and the blocked failover stays critical', () => {
     const withDisk = document('', 2, { hasClientProbe: true, resources: [...GROUP, 'data'] });
     const { scene, status, outages } = probed({ deviceWorks: () => false, document: withDisk });

@@ -130,6 +130,7 @@ describe('a secret that two fence devices share', () => {
     scene.runFor(60_000);
     const advice = JSON.stringify(scene.core('node-2').status().verdict);
     expect(advice).toContain('nyxctl secret set key');
+    expect(advice).toContain('also changes it for');
     expect(advice).not.toContain('fence-device set');
   });
 });

@@ -6,7 +6,7 @@ import { inParagraphs, joinSentences, t } from '@nyx/foundation';
 import type { ServiceHealth } from '../../health/services.ts';
 import { isOnline } from '../../replicated/machines/node-machine.ts';
 import type { IncidentUpdate, ServiceIncident } from '../../replicated/messages/alert-messages.ts';
-import { findEntry } from '../../replicated/reporting/journal.ts';
+import { entriesOfKind, findEntry } from '../../replicated/reporting/journal.ts';
 import { type ClusterState, findNode } from '../../replicated/state/cluster-state.ts';
 import { isAlerted } from '../../replicated/state/incidents.ts';
 import { isoTime } from '../../replicated/state/writer.ts';
@@ -111,6 +111,22 @@ function timesOf(outages: readonly EndedOutage[], totals: readonly Pick<OutagePe
   return { services: subjectsOf(outages), periods: periodsOf(outages), downtimeMs, isEstimated };
 }
 
+/** Names those of the services whose client probe succeeds while a resource is down. */
+function onlyProbedIn(services: readonly string[], healths: Healths): { readonly onlyProbed?: readonly string[] } {
+  const onlyProbed = services.filter((name) => {
+    const health = healths.get(name);
+    return health?.is === 'up' && health.isOnlyProbed;
+  });
+  return onlyProbed.length > 0 ? { onlyProbed } : {};
+}
+
+/** Whether an alert since the cause of the outage has said that only the client probe of the service succeeds. */
+const wasOnlyProbed = (state: ClusterState, { subject, causeSeq }: ServiceIncident): boolean =>
+  entriesOfKind(state, 'service-back', 'problem').some(
+    ({ seq, parameters: { onlyProbed } }) =>
+      seq > (causeSeq ?? Infinity) && Array.isArray(onlyProbed) && onlyProbed.includes(subject),
+  );
+
 /** The recovery alert. If it is the first alert about the outage, it also gives the cause. */
 export function backEntry(state: ClusterState, outages: readonly EndedOutage[], healths: Healths): Entry {
   const totals = outages.map((each) => outagesUpTo(each, each.period));
@@ -119,7 +135,6 @@ export function backEntry(state: ClusterState, outages: readonly EndedOutage[], 
   const running = times.services.map((name) => healths.get(name)).filter((health) => health?.is === 'up');
   const nodes = [...new Set(running.flatMap(({ node }) => node ?? []))];
   const stopped = running.flatMap(({ stoppedMembers = [] }) => stoppedMembers);
-  const isOnlyProbed = running.some((health) => health.isOnlyProbed);
   const isFirst = !outages.some(isAlerted);
   const cause = causeEventOf(state, outages);
   const from = outages[0]?.node ?? null;
@@ -136,7 +151,8 @@ export function backEntry(state: ClusterState, outages: readonly EndedOutage[], 
         ...times,
         nodes,
         ...(stopped.length > 0 && { stopped }),
-        ...(isOnlyProbed && { isOnlyProbed }),
+        ...onlyProbedIn(times.services, healths),
+        ...(outages.some((each) => wasOnlyProbed(state, each)) && { mayBeLonger: true }),
         ...(isFirst && explanation),
       },
     },
@@ -164,15 +180,21 @@ export const endedEntry = (outages: readonly EndedOutage[]): Entry => ({
   data: recoveryTime(outages),
 });
 
-export function problemEntry(incidents: readonly ServiceIncident[], problems: readonly HealthProblem[]): Entry {
+export function problemEntry(
+  incidents: readonly ServiceIncident[],
+  problems: readonly HealthProblem[],
+  healths: Healths,
+): Entry {
   // The nodes often have the same problem, and a procedure that appeared twice would look like two.
   const isRepeated = ({ nextStep }: HealthProblem, index: number): boolean =>
     problems.findIndex((each) => each.nextStep?.text === nextStep?.text) < index;
   const texts = problems.map((each, index) =>
     describeProblem(isRepeated(each, index) ? { ...each, nextStep: null } : each),
   );
+  const services = [...new Set(problems.flatMap((problem) => problem.services))];
+  const parameters = { subjects: subjectsOf(incidents), texts, ...onlyProbedIn(services, healths) };
   return {
-    event: { code: 'problem-found', parameters: { subjects: subjectsOf(incidents), texts } },
+    event: { code: 'problem-found', parameters },
     node: incidents[0]?.node ?? null,
     resource: null,
     cause: null,
