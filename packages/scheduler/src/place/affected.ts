@@ -16,6 +16,8 @@ export type Influence = 'dependent' | 'other' | 'no-influence';
 export interface Affected {
   readonly placeable: Placeable;
   readonly influence: Influence;
+  /** True for an `other` that must only be apart from another one. */
+  readonly isIndirect: boolean;
   /** True if it belongs to the service of the placeable that is decided. */
   readonly isOfService: boolean;
   /**
@@ -30,6 +32,7 @@ export interface Affected {
 export const alone = (placeable: Placeable): Affected => ({
   placeable,
   influence: 'dependent',
+  isIndirect: false,
   isOfService: true,
   weighsPromotion: true,
   isBridge: false,
@@ -157,6 +160,7 @@ function affectedWithout(
       return {
         placeable,
         influence,
+        isIndirect: heard.has(placeable) && !near.has(placeable),
         isOfService,
         weighsPromotion: isOfService
           ? !needs.some(isJoining)

@@ -97,7 +97,7 @@ export const stayIn = ({ unit, forecasts }: Comparison): Forecast | undefined =>
 
 /**
  * Chooses the best forecast. A separated resource can hold the unit on its node, but never moves it if it has a lower priority, or
- * if the move would only keep it from making a move of its own.
+ * would not be better off itself.
  */
 export function compare(comparison: Comparison): Ranking {
   const { affected, forecasts } = comparison;
@@ -106,7 +106,7 @@ export function compare(comparison: Comparison): Ranking {
   const stay = stayIn(comparison);
   if (!best || !stay || best === stay) return ranking;
   const outranked = outrankedIn(comparison, best, stay);
-  const unheard = new Set([...outranked, ...heldIn(comparison, best, stay)]);
+  const unheard = new Set([...outranked, ...unservedIn(comparison, best, stay)]);
   if (unheard.size === 0) return ranking;
   const without = <Each extends { placeable: Placeable }>(all: readonly Each[]) =>
     all.filter(({ placeable }) => !unheard.has(placeable));
@@ -133,23 +133,40 @@ export function staying({ best, lostBy }: Ranking, stay: Forecast, criterion: Cr
 const highestPriority = ({ ranks }: Context, all: readonly Affected[]): number =>
   all.reduce((highest, { placeable }) => Math.max(highest, ranks.get(placeable)?.servicePriority ?? 0), -Infinity);
 
-/** Returns the affected placeables whose service, as a whole, has a higher score with the move than without it. */
-function betterScoredIn({ context, affected }: Comparison, best: Forecast, stay: Forecast): ReadonlySet<Affected> {
+const weighedScore = ({ weighed }: Outcome): number => sumOf(weighed);
+
+/** The score by which a separated service chooses its own node. It includes promotion scores that are not weighed for others. */
+const ownScore = ({ weighed, minor }: Outcome): number =>
+  sumOf(weighed) + sumOf(minor.filter(({ kind }) => kind === 'promotion'));
+
+const runsMore = (moved?: Outcome, kept?: Outcome): boolean =>
+  moved !== undefined &&
+  kept !== undefined &&
+  moved.placeable.parts.some((_, member) => runningIn(moved, member) > runningIn(kept, member));
+
+/** Returns the affected placeables whose service, as a whole, runs more or has a higher score with the move than without it. */
+function betterOffIn(
+  { context, affected }: Comparison,
+  best: Forecast,
+  stay: Forecast,
+  scoreOf: (outcome: Outcome) => number,
+): ReadonlySet<Affected> {
   const serviceOf = ({ placeable }: Affected) => context.ranks.get(placeable)?.service ?? placeable;
   const gains = new Map<ReturnType<typeof serviceOf>, number>();
   for (const [index, each] of affected.entries()) {
-    const scoreIn = ofOutcome(index, ({ weighed }) => sumOf(weighed));
-    gains.set(serviceOf(each), (gains.get(serviceOf(each)) ?? 0) + scoreIn(best) - scoreIn(stay));
+    const scoreIn = ofOutcome(index, scoreOf);
+    const gain = runsMore(best.outcomes[index], stay.outcomes[index]) ? Infinity : scoreIn(best) - scoreIn(stay);
+    gains.set(serviceOf(each), (gains.get(serviceOf(each)) ?? 0) + gain);
   }
   return new Set(affected.filter((each) => (gains.get(serviceOf(each)) ?? 0) > 0));
 }
 
-/** Returns the separated resources that the move would take off their nodes, without a better score for them elsewhere. */
+/** Returns the separated resources that the move would take off their nodes, without being better off elsewhere. */
 function displacedIn(comparison: Comparison, best: Forecast, stay: Forecast): readonly Affected[] {
-  const betterScored = betterScoredIn(comparison, best, stay);
+  const betterOff = betterOffIn(comparison, best, stay, weighedScore);
   return comparison.affected.filter((each, index) => {
     const stayers = ofOutcome(index, stayingIn);
-    return each.influence === 'other' && stayers(best) < stayers(stay) && !betterScored.has(each);
+    return each.influence === 'other' && stayers(best) < stayers(stay) && !betterOff.has(each);
   });
 }
 
@@ -161,35 +178,22 @@ function outrankedIn(comparison: Comparison, best: Forecast, stay: Forecast): Re
   return new Set(other.filter((each) => highestPriority(context, [each]) < highest).map(({ placeable }) => placeable));
 }
 
-const runsMore = (moved?: Outcome, kept?: Outcome): boolean =>
-  moved !== undefined &&
-  kept !== undefined &&
-  moved.placeable.parts.some((_, member) => runningIn(moved, member) > runningIn(kept, member));
-
-/** Returns the separated placeables that would leave their nodes of their own accord, unless the move takes their destination. */
-const heldIn = ({ affected }: Comparison, best: Forecast, stay: Forecast): readonly Placeable[] =>
-  affected.flatMap(({ placeable, influence }, index) => {
-    const stayers = ofOutcome(index, stayingIn);
-    const isHeld =
-      influence === 'other' &&
-      stayers(best) > stayers(stay) &&
-      !runsMore(best.outcomes[index], stay.outcomes[index]) &&
-      stay.outcomes[index]?.fits.some(({ node }) => node === best.fit.node) &&
-      placeable.units.every(({ currentNode }) => currentNode !== stay.fit.node);
-    return isHeld ? placeable : [];
-  });
+/** Returns the separated placeables for which no move is made: it would not help their service, or only through a third one. */
+function unservedIn(comparison: Comparison, best: Forecast, stay: Forecast): readonly Placeable[] {
+  const betterOff = betterOffIn(comparison, best, stay, ownScore);
+  return comparison.affected
+    .filter((each) => each.influence === 'other' && (each.isIndirect || !betterOff.has(each)))
+    .map(({ placeable }) => placeable);
+}
 
 /** Returns a separated resource that the move would displace, although it has a higher priority than all that the move serves. */
 export function outrankingIn(comparison: Comparison, best: Forecast, stay: Forecast): Placeable | undefined {
   const { context, affected } = comparison;
   const displaced = displacedIn(comparison, best, stay);
-  const betterScored = betterScoredIn(comparison, best, stay);
+  const betterOff = betterOffIn(comparison, best, stay, weighedScore);
   const arriving = new Set(arrivalsIn(best, stay).map(({ placeable }) => placeable));
   const served = affected.filter(
-    (each, index) =>
-      arriving.has(each.placeable) &&
-      !displaced.includes(each) &&
-      (each.influence !== 'other' || betterScored.has(each) || runsMore(best.outcomes[index], stay.outcomes[index])),
+    (each) => arriving.has(each.placeable) && (each.influence !== 'other' || betterOff.has(each)),
   );
   return displaced.find((each) => highestPriority(context, [each]) > highestPriority(context, served))?.placeable;
 }

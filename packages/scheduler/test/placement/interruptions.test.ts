@@ -161,19 +161,20 @@ check('a separated resource of higher priority', [
     'tool | batch shop',
   ],
   [
-    'keeps the node that it has just reached, while the others in the chain have yet to move',
+    'moves nothing through a third one for its preference',
+    { ...CHAIN, constraints: [...CHAIN.constraints.slice(0, 2), locate('shop', 'n2', MUST)] },
+    'batch shop | tool',
+  ],
+  [
+    'gets room when a part of it can run only there',
     {
-      resources: ['batch', 'tool', ranked('shop', 100)],
-      now: '| shop',
-      constraints: [separate('tool', 'batch'), separate('shop', 'tool'), locate('shop', 'n2', MUST)],
-      more: {
-        justStopped: [
-          { resource: 'batch', node: 'n1' },
-          { resource: 'tool', node: 'n2' },
-        ],
-      },
+      resources: ['batch', promotable('db'), group('shop', ['ip', 'web'], { priority: '100' })],
+      nodes: 3,
+      now: 'db* ip | batch db | db',
+      scores: { db: [10_000, 5, -10] },
+      constraints: [separate('shop', 'batch'), colocate('shop', 'promoted db'), ban('web', 'n1')],
     },
-    'tool | batch shop',
+    'db | db* ip web | batch db',
   ],
 ]);
 
@@ -188,6 +189,17 @@ check('a separated service that moves for its promotion scores', [
       constraints: [separate('shop', 'batch'), colocate('shop', 'promoted db')],
     },
     'batch db | db | db* shop',
+  ],
+  [
+    'nor to turn it to a preferred node, between its demotion and its promotion',
+    {
+      resources: [primitive('batch', { 'resource-stickiness': '0' }), promotable('db'), 'shop'],
+      nodes: 3,
+      now: 'db | batch db | db',
+      scores: { db: [1000, null, 10_000] },
+      constraints: [separate('shop', 'batch'), colocate('shop', 'promoted db'), locate('promoted db', 'n1', 5000)],
+    },
+    'db | batch db | db* shop',
   ],
 ]);
 
