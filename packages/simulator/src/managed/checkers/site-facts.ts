@@ -2,14 +2,14 @@
  * Says where the services of a site run and could run. It goes by the hosts, the agents and the operator's commands, and
  * shares no code with the scheduler.
  */
-import type { OperationInFlight } from '@nyx/crm/core';
+import { type OperationInFlight, reportingOf } from '@nyx/crm/core';
 import { entryOf } from '../../checkers/checker.ts';
 import type { AgentEnding } from '../world/host-agents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { SiteAgents } from '../world/site-agents.ts';
 import { clonesOf, partsOf, type Site, type SiteService } from '../world/sites.ts';
-import { type ManagedChecker, type OperatorRequest, refusalOf } from './checker.ts';
+import type { ManagedChecker } from './checker.ts';
 import { hasFailed, placedOn } from './true-failures.ts';
 
 /** What the agent of one primitive has done on one host. Failures count since the last cleanup. */
@@ -33,6 +33,7 @@ export class SiteFacts implements ManagedChecker {
   readonly standby = new Set<string>();
   readonly #agents: SiteAgents;
   readonly #instances = new Map<ManagedHost, Map<string, Instance>>();
+  #seenSeq = 0;
 
   constructor({ hosts }: ManagedCluster, site: Site, agents: SiteAgents) {
     this.site = site;
@@ -72,8 +73,12 @@ export class SiteFacts implements ManagedChecker {
       });
   }
 
-  onAnswer(request: OperatorRequest): void {
-    if (request.command.type !== 'cleanup' || refusalOf(request) !== null) return;
+  /** A cleanup takes effect when it is logged. An operation that fails between that and the answer still counts. */
+  onStep({ manager }: ManagedHost): void {
+    const journal = manager ? reportingOf(manager.core.state).journal : [];
+    const news = journal.slice(journal.findLastIndex(({ seq }) => seq <= this.#seenSeq) + 1);
+    this.#seenSeq = news.at(-1)?.seq ?? this.#seenSeq;
+    if (!news.some(({ code }) => code === 'failures-cleared')) return;
     for (const instance of [...this.#instances.values()].flatMap((each) => [...each.values()]))
       Object.assign(instance, { failures: 0, hasFailedPromotion: false, hasFailedLately: false });
   }
