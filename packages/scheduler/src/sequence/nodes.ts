@@ -75,7 +75,8 @@ function unfencingOf(ordering: Ordering, concerned: readonly SlotPlan[], node: O
   const { name } = node;
   const waitingOf = (plan: SlotPlan): readonly SlotStep[] =>
     [...plan.state.probes, ...activationsOf(plan)].filter((step) => placeOf(step) === name);
-  const isDue = isInService(node) && !nodeModelOf(ordering.model, name)?.unfencedAt;
+  // The manager unfences no node that is shutting down, so its probes would wait forever.
+  const isDue = isInService(node) && !node.isShuttingDown && !nodeModelOf(ordering.model, name)?.unfencedAt;
   const first = isDue && concerned.find((plan) => waitingOf(plan).length + onNode(plan.outcome, name).length > 0);
   const steps = fenceStep(
     ordering,
