@@ -28,7 +28,9 @@ function resourceOf(resource: Resource, idOf: Naming): object {
   // Pacemaker has no retries.
   const meta = { 'migration-threshold': migrationThreshold, retry: false };
   if (mode === undefined) return { ...(members ?? primitive), ...meta };
-  return { [mode]: cloneOptionsOf(resource), ...(members ?? { primitive }), ...meta };
+  // The logging agent sets no promotion scores.
+  const options = { ...cloneOptionsOf(resource), ...(mode === 'promotable' && { 'promotion-scores': false }) };
+  return { [mode]: options, ...(members ?? { primitive }), ...meta };
 }
 
 function constraintOf(constraint: Constraint, idOf: Naming): object {
