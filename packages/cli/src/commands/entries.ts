@@ -110,7 +110,7 @@ const settingsHelp = (noun: Noun): string =>
 const WHEN: OptionDescriptions = {
   when: {
     value: 'CONDITION',
-    help: 'Change the settings that apply only while CONDITION is true, such as "weekdays 6 and hours 22-23"',
+    help: 'Change the settings that apply only while CONDITION is true, such as "weekdays 6 and hours 22-23" (experimental)',
   },
 };
 /** Only resources and defaults can have time-dependent settings, so only they take `--when`. */

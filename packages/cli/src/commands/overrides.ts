@@ -92,7 +92,8 @@ export const maintenanceOn: Command = maintenance(true, {
 export const maintenanceOff: Command = maintenance(false, {
   details: [
     'The affected resources are probed, because they were not monitored, and then started, stopped or moved as needed. Their ' +
-      'earlier failures are cleared. Without arguments, ends maintenance mode for the cluster and all nodes and resources.',
+      'earlier failures are cleared, except those of a stale replica. Without arguments, ends maintenance mode for the ' +
+      'cluster and all nodes and resources.',
   ],
   examples: ['nyxctl maintenance off'],
 });
