@@ -15,9 +15,16 @@ export function exit(status: number, message: string): never {
 
 export const PIN_FILE = join(import.meta.dirname, 'pinned-commit');
 
+const IS_REPOSITORY = existsSync(join(REPOSITORY, '.git'));
+
+const adviceFor = (inRepository: string): string =>
+  IS_REPOSITORY ? inRepository : 'This directory is not a Git repository. Use a clone.';
+
+const UNSHALLOW = 'In a shallow clone, run: git fetch --unshallow';
+
 /** Returns the hash of a commit, or `null` if this tree lacks it, or is not a repository. */
 function findCommit(name: string): string | null {
-  if (!existsSync(join(REPOSITORY, '.git'))) return null;
+  if (!IS_REPOSITORY) return null;
   try {
     return git('rev-parse', '--verify', '--quiet', `${name}^{commit}`);
   } catch {
@@ -26,14 +33,13 @@ function findCommit(name: string): string | null {
 }
 
 export const commitNamed = (name: string): string =>
-  findCommit(name) ??
-  exit(2, `This repository has no commit ${name}. If the clone is shallow, run: git fetch --unshallow`);
+  findCommit(name) ?? exit(2, `The commit ${name} is missing. ${adviceFor(UNSHALLOW)}`);
 
 /** Returns the named commit, or by default the pinned one. If that is missing, exits with 3, which counts as skipped. */
 export function commitToCompare(name: string | undefined): string {
   if (name !== undefined) return commitNamed(name);
   const pinned = readFileSync(PIN_FILE, 'utf8').trim();
-  const advice = 'In a shallow clone, run: git fetch --unshallow. In a new repository, run: pnpm compare build --pin';
+  const advice = adviceFor(`${UNSHALLOW}. In a new repository, run: pnpm compare build --pin`);
   return findCommit(pinned) ?? exit(3, `Skipped: the pinned commit ${pinned.slice(0, 8)} is missing. ${advice}`);
 }
 

@@ -18,11 +18,11 @@ const inShell = (directory: string, script: string): readonly string[] => [
 const shell = async (directory: string, script: string): Promise<string> =>
   (await requireCommand('env', inShell(directory, script))).trim();
 
-async function expectSkippedComparisons(): Promise<void> {
+async function expectSkippedComparisons(advice: string): Promise<void> {
   for (const comparison of ['build', 'plans']) {
     const script = `node_modules/.bin/node tools/scripts/run.ts compare ${comparison}`;
     const { status, stdout, stderr } = await runCommand('env', inShell('tree', script));
-    expect([status, stdout + stderr]).toEqual([3, expect.stringContaining('Skipped: the pinned commit')]);
+    expect([status, stdout + stderr]).toEqual([3, expect.stringMatching(`Skipped: the pinned commit .*${advice}`)]);
   }
 }
 
@@ -39,7 +39,7 @@ beforeAll(async () => {
 afterAll(() => rmSync(work, { recursive: true }));
 
 describe('an unpacked archive', { timeout: DEADLINE_MS }, () => {
-  it('skips the comparisons with a reason', expectSkippedComparisons);
+  it('skips the comparisons with a reason', () => expectSkippedComparisons('not a Git repository'));
 
   it('passes the tests that list its files and the steps of CI', async () => {
     await shell('tree', 'PATH=$PWD/node_modules/.bin:$PATH vitest run --project tidy suites.test release-check.test');
@@ -49,7 +49,7 @@ describe('an unpacked archive', { timeout: DEADLINE_MS }, () => {
 describe('a repository with one commit', { timeout: DEADLINE_MS }, () => {
   beforeAll(() => shell('tree', 'git init --quiet && git add --all && git commit --quiet --message=first'));
 
-  it('skips the comparisons with a reason', expectSkippedComparisons);
+  it('skips the comparisons with a reason', () => expectSkippedComparisons('compare build --pin'));
 
   it('lists the same steps of CI as this one', async () => {
     const steps = '.ci/run --list | cut -f 2- | tr -d 0-9';
