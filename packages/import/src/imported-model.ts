@@ -1,7 +1,7 @@
 /** Builds the scheduler's model of an imported configuration, with the state that the CIB shows. */
 
 import { type ClusterConfiguration, readConfiguration, toDocument, writeDocument } from '@nyx/config';
-import { assumedModel, MONITOR_TIMING_PARAMETER } from '@nyx/crm/planning';
+import { assumedModel, MONITOR_SETTINGS_PARAMETER } from '@nyx/crm/planning';
 import { type Cib, type ClusterModel, parseXml, readCib } from '@nyx/scheduler';
 import { accountFor } from './account.ts';
 import { type ConvertedCluster, convertCluster } from './convert-cluster.ts';
@@ -17,8 +17,8 @@ export function importedModel(
   const { nowMs, quorate, history, failCounts, dc } = cib;
   const model = JSON.parse(
     JSON.stringify(assumedModel(configuration, nowMs), (key, value: unknown) => {
-      // The digests in Pacemaker's history do not cover a monitor's timing.
-      if (key === MONITOR_TIMING_PARAMETER) return undefined;
+      // The digests in Pacemaker's history do not cover these settings of a monitor.
+      if (key === MONITOR_SETTINGS_PARAMETER) return undefined;
       return typeof value === 'string' && value.startsWith('secret:') ? (secrets.get(value.slice(7)) ?? value) : value;
     }),
   ) as ClusterModel;

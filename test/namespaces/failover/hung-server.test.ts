@@ -14,6 +14,9 @@ describe.skipIf(!canMakeNodes)('a web server that hangs', () => {
     const session = cluster();
     const active = await session.activeNode();
     await outputOf(session, active, 'nyxctl', 'resource', 'set', PAGE_RESOURCE, `built-in=${isBuiltIn}`);
+    await session.untilStatus('the running monitor to use that implementation', DEADLINE_MS, ({ resources }) =>
+      resources.some((each) => each.id === PAGE_RESOURCE && each.implementation?.kind === implementation.kind),
+    );
     const before = await session.untilServing();
     const failures = before.resources.find(({ id }) => id === PAGE_RESOURCE)?.failCounts[active] ?? 0;
     await outputOf(session, active, 'pkill', '-STOP', '-x', 'nginx');

@@ -7,7 +7,7 @@ import { sendNodeEvent } from '../replicated/apply/nodes/transitions.ts';
 import { emptyState, withCommitted } from '../replicated/state/cluster-state.ts';
 import { clusterModel } from './cluster-model.ts';
 
-export { MONITOR_TIMING_PARAMETER } from '../replicated/rules/operation-settings.ts';
+export { MONITOR_SETTINGS_PARAMETER } from '../replicated/rules/operation-settings.ts';
 
 /** Returns the model of a new cluster with this configuration, at the given wall-clock time. */
 export function assumedModel(

@@ -6,7 +6,7 @@ import type { Dispatch, DispatchedOperation } from '../../replicated/messages/me
 import { isNotified } from '../../replicated/model/clone-model.ts';
 import { SECRET_PREFIX } from '../../replicated/model/whole-model.ts';
 import { guarded } from '../../replicated/reporting/guard.ts';
-import { MONITOR_TIMING_PARAMETER, operationModels } from '../../replicated/rules/operation-settings.ts';
+import { MONITOR_SETTINGS_PARAMETER, operationModels } from '../../replicated/rules/operation-settings.ts';
 import type { ConfiguredState } from '../../replicated/state/cluster-state.ts';
 import { findInstance, type InstanceKey } from '../../replicated/state/instance.ts';
 import { startParametersOf } from '../../replicated/state/instance-queries.ts';
@@ -200,7 +200,7 @@ function asConfigured(
   primitive: PrimitiveConfiguration,
   action: GraphAction,
 ): Pick<DispatchedOperation, 'agent' | 'parameters' | 'secrets' | 'meta' | 'digest'> {
-  const { [PARAMETER_CHECK_LEVEL]: _, [MONITOR_TIMING_PARAMETER]: _timing, ...plain } = action.parameters;
+  const { [PARAMETER_CHECK_LEVEL]: _, [MONITOR_SETTINGS_PARAMETER]: _settings, ...plain } = action.parameters;
   const secrets: Record<string, string> = {};
   const parameters: Record<string, string> = {};
   for (const [name, value] of Object.entries(plain)) {

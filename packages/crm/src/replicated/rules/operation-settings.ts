@@ -17,8 +17,11 @@ import type { AgentRecommendations } from '../messages/agent-messages.ts';
 /** The monitor interval if neither the configuration nor the agent's metadata gives one. */
 const MONITOR_INTERVAL_MS = 10_000;
 
-/** A parameter that no agent receives. It makes a monitor's digest change with its timing, which reschedules it. */
-export const MONITOR_TIMING_PARAMETER = '(timing)';
+/**
+ * A parameter that no agent receives. It has the other settings that a node reads only when it starts a recurring monitor.
+ * A change of them therefore changes the monitor's digest, which reschedules it.
+ */
+export const MONITOR_SETTINGS_PARAMETER = '(settings)';
 
 /** The options of a one-time operation are hidden from the scheduler, so changing them restarts nothing. */
 type ResolvedOperation = OperationModel & Pick<OperationSettings, 'options'>;
@@ -92,7 +95,7 @@ function resolveOperations(
       timeoutMs: monitor.timeoutMs ?? monitorTimeoutMs,
       ...(monitor.onFail === null ? {} : { onFail: monitor.onFail }),
       ...(monitor.role === 'Started' ? {} : { role: monitor.role, meta: { role: monitor.role } }),
-      ...monitorParameters(monitor),
+      ...monitorParameters(monitor, placed),
       ...(monitor.options && { options: monitor.options }),
     }),
   );
@@ -121,12 +124,16 @@ function withStoppedMonitor(monitors: readonly MonitorSettings[]): readonly Moni
   return [...monitors, { intervalMs, timeoutMs: first.timeoutMs, onFail: null, role: 'Stopped', checkLevel: 0 }];
 }
 
-function monitorParameters({ checkLevel, options = {} }: MonitorSettings): Pick<OperationModel, 'parameters'> {
+function monitorParameters(
+  { checkLevel, options = {} }: MonitorSettings,
+  { meta }: PlacedPrimitive,
+): Pick<OperationModel, 'parameters'> {
   const { parameters: own, ...timing } = options;
+  const settings = { ...timing, ...(!meta.builtIn && { builtIn: false }) };
   const parameters = {
     ...own,
     ...(checkLevel > 0 && { OCF_CHECK_LEVEL: String(checkLevel) }),
-    ...(Object.keys(timing).length > 0 && { [MONITOR_TIMING_PARAMETER]: JSON.stringify(timing) }),
+    ...(Object.keys(settings).length > 0 && { [MONITOR_SETTINGS_PARAMETER]: JSON.stringify(settings) }),
   };
   return Object.keys(parameters).length > 0 ? { parameters } : {};
 }
