@@ -5,6 +5,7 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, globSync, readFileSync, realpathSync, statSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import { licenseTextOf } from './license-texts.ts';
 import { type Archive, architectureOf, type Runtime, sha256Of } from './runtime.ts';
 
 /** The record of an installed package in `conda-meta`. */
@@ -83,23 +84,25 @@ function requireSystemPaths(libcrypto: string): void {
     throw new Error(`${libcrypto} does not use /etc/ssl. Create the environment again with --relocate-prefix /etc.`);
 }
 
-function licenseOf(
-  { name, version, license, extracted_package_dir, paths_data }: CondaPackage,
-  prefix: string,
-): string {
+function licenseOf(each: CondaPackage, prefix: string): string {
+  const { name, version, license, extracted_package_dir, paths_data } = each;
   if (!existsSync(extracted_package_dir))
     throw new Error(`The license of ${name} is missing, because conda's cache no longer has the package. ${CREATE}`);
   const installed = paths_data.paths.filter(({ _path }) => _path.startsWith('share/licenses/'));
-  const texts = [
+  const files = [
     ...globSync(join(extracted_package_dir, 'info/licenses/**')).toSorted(),
     ...installed.map(({ _path }) => join(prefix, _path)),
-  ].flatMap((file) => (statSync(file).isFile() ? readFileSync(file, 'utf8').trim() : []));
-  return [`${'-'.repeat(80)}\n${name} ${version} from conda-forge (${license})`, ...texts].join('\n\n');
+    // The packages of GCC's libraries have only the exception to the license.
+    ...(license.startsWith('GPL-3.0') ? ['/usr/share/common-licenses/GPL-3'] : []),
+  ].filter((file) => statSync(file).isFile());
+  const text = licenseTextOf(`${name} ${version}`, files, componentOf(each));
+  return `${'-'.repeat(80)}\n${name} ${version} from conda-forge (${license})\n\n${text}`;
 }
 
 /**
  * Copies `bin/node` and its libraries into `directory`, and writes their `LICENSE`. The result names only the shared
- * libraries. Throws if a file is missing, modified or from another channel, or if OpenSSL is bound to the environment.
+ * libraries. Throws if a file is missing, modified or from another channel, if a package has no license text, or if
+ * OpenSSL is bound to the environment.
  */
 export function takeCondaRuntime(environment: string, directory: string): Runtime {
   const prefix = realpathSync(environment);

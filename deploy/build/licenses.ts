@@ -7,22 +7,35 @@
  * METAFILE is the output of `esbuild --metafile`. Fails if a package has no license text, neither its own nor one in
  * `deploy/licenses`.
  */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { globSync, statSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { bundledPackages, type Package } from './bundled-packages.ts';
+import { licenseTextOf } from './license-texts.ts';
 import { runtimeAt } from './runtime.ts';
 
 const [nodeDirectory = '', ...paths] = process.argv.slice(2);
 const node = { directory: nodeDirectory, name: 'Node.js', version: runtimeAt(nodeDirectory).version, license: 'MIT' };
 
-/** Returns the package's license files, or else its file in `deploy/licenses`, which npm packages for each CPU share. */
+const isLicense = (file: string): boolean => /^(?:licen[cs]e|copying)/iu.test(basename(file));
+
+/** Returns the package's own license, followed by those of the code that it includes from other projects. */
 function licenseText({ directory, name, version }: Package): string {
-  const own = readdirSync(directory).filter((file) => /^(?:licen[cs]e|copying)/iu.test(file));
-  const kept = join(import.meta.dirname, '../licenses', `${basename(name).replace(/-linux-\w+$/u, '')}.txt`);
-  const files = own.length > 0 ? own.map((file) => join(directory, file)) : [kept].filter(existsSync);
-  const text = files.map((file) => readFileSync(file, 'utf8').trim()).join('\n\n');
-  if (text.trim() !== '') return text;
-  throw new Error(`${name} ${version} has no license text. Copy it from the library's source to ${files[0] ?? kept}.`);
+  const files = globSync('**', { cwd: directory, exclude: ['node_modules'] })
+    .filter((file) => isLicense(file) && statSync(join(directory, file)).isFile())
+    .toSorted();
+  // The npm packages of a library for each CPU share one file.
+  const keptAs = basename(name).replace(/-linux-\w+$/u, '');
+  const textOf = (chosen: readonly string[]): string =>
+    licenseTextOf(
+      `${name} ${version}`,
+      chosen.map((file) => join(directory, file)),
+      keptAs,
+    );
+  const isOwn = (file: string): boolean => dirname(file) === '.';
+  const included = files
+    .filter((file) => !isOwn(file))
+    .map((file) => `${'-'.repeat(80)}\n${dirname(file)} in ${name}\n\n${textOf([file])}`);
+  return [textOf(files.filter(isOwn)), ...included].join('\n\n');
 }
 
 for (const each of [node, ...bundledPackages(paths)]) {

@@ -44,8 +44,19 @@ describe('a bundled library', () => {
   it.each([
     ['no license file', ''],
     ['an empty license file', 'echo >LICENSE'],
+    ['an empty license file of included code', 'echo text >LICENSE && mkdir -p vendor/a && echo >vendor/a/LICENSE'],
   ])('with %s fails the build', (_, prepare) => {
     expect(() => licensesWith('library', prepare)).toThrow('library 1.0.0 has no license text');
+  });
+
+  it('has the licenses of the code that it includes, but not of its dependencies', () => {
+    const licenses = licensesWith(
+      'library',
+      `mkdir -p vendor/a node_modules/b
+      echo own >LICENSE && echo included >vendor/a/LICENSE.md && echo dependency >node_modules/b/LICENSE`,
+    );
+    expect(licenses).toMatch(/\nown\n.*\nvendor\/a in library\n\nincluded\n/su);
+    expect(licenses).not.toContain('dependency');
   });
 
   it('without a license file gets the text from deploy/licenses, also on another architecture', () => {
@@ -62,7 +73,14 @@ describe('a runtime', () => {
   /** An environment whose `bin/node` is a small program that needs only glibc. */
   const conda = (record: object): string => `mkdir bin conda-meta && cp /bin/true bin/node
     echo '${JSON.stringify({
-      ...{ name: 'nodejs', version: node, channel: 'conda-forge', depends: [] },
+      ...{
+        name: 'nodejs',
+        version: node,
+        channel: 'conda-forge',
+        depends: [],
+        license: 'MIT',
+        extracted_package_dir: '/',
+      },
       ...{ paths_data: { paths: [{ _path: 'bin/node', sha256: 'SUM' }] }, ...record },
     })}' | sed "s/SUM/$(sha256sum bin/node | cut -c -64)/" >conda-meta/nodejs.json`;
 
@@ -77,6 +95,7 @@ describe('a runtime', () => {
     ['from another channel', conda({ channel: 'not-conda-forge' }), ['.'], 'not from a package of conda-forge'],
     ['that was modified', `${conda({})}; echo >>bin/node`, ['.'], 'has changed'],
     ['for a newer glibc', conda({ depends: ['__glibc >=2.34,<3'] }), ['.'], 'needs glibc 2.34'],
+    ['without a license text', conda({}), ['.'], `nodejs ${node} has no license text`],
   ])('%s is refused', (_, script, sources, message) => {
     const cwd = mkdtempSync(join(tmpdir(), 'nyx-runtime-'));
     onTestFinished(() => rmSync(cwd, { recursive: true }));
