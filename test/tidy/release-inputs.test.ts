@@ -1,9 +1,10 @@
 /** Tests which publishers, runtimes and libraries a release refuses. `pnpm e2e release` tests the releases that it accepts. */
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { takeCondaRuntime } from '../../deploy/build/conda-runtime.ts';
 import { prepareRuntimes } from '../../deploy/build/prepare-runtimes.ts';
 import { publishedUrl } from '../../deploy/build/publisher.ts';
 
@@ -84,6 +85,13 @@ describe('a runtime', () => {
       ...{ paths_data: { paths: [{ _path: 'bin/node', sha256: 'SUM' }] }, ...record },
     })}' | sed "s/SUM/$(sha256sum bin/node | cut -c -64)/" >conda-meta/nodejs.json`;
 
+  function directoryAfter(script: string): string {
+    const cwd = mkdtempSync(join(tmpdir(), 'nyx-runtime-'));
+    onTestFinished(() => rmSync(cwd, { recursive: true }));
+    execFileSync('sh', ['-euc', script], { cwd });
+    return cwd;
+  }
+
   it.each([
     ['from npm', 'mkdir bin && touch bin/node package.json', ['.'], 'A copy from npm is not accepted'],
     ['without checksums', `${tarball(node)}; rm SHASUMS256.txt`, [NAME], 'SHASUMS256.txt is missing'],
@@ -97,10 +105,17 @@ describe('a runtime', () => {
     ['for a newer glibc', conda({ depends: ['__glibc >=2.34,<3'] }), ['.'], 'needs glibc 2.34'],
     ['without a license text', conda({}), ['.'], `nodejs ${node} has no license text`],
   ])('%s is refused', (_, script, sources, message) => {
-    const cwd = mkdtempSync(join(tmpdir(), 'nyx-runtime-'));
-    onTestFinished(() => rmSync(cwd, { recursive: true }));
-    execFileSync('sh', ['-euc', script], { cwd });
+    const cwd = directoryAfter(script);
     const paths = sources.map((source) => join(cwd, source));
     expect(() => prepareRuntimes(join(cwd, 'prepared'), paths)).toThrow(message);
+  });
+
+  it.each([
+    ['SQLite, whose package has none', { name: 'libsqlite' }, 'May you do good'],
+    ["GCC's libraries, whose packages omit the GPL", { license: 'GPL-3.0-only WITH GCC-exception-3.1' }, 'GNU GENERAL'],
+  ])('from conda-forge has the license text of %s', (_, record, text) => {
+    const cwd = directoryAfter(conda({ subdir: 'linux-64', ...record }));
+    takeCondaRuntime(cwd, join(cwd, 'prepared'));
+    expect(readFileSync(join(cwd, 'prepared/LICENSE'), 'utf8')).toContain(text);
   });
 });
