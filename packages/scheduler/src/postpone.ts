@@ -44,7 +44,12 @@ function waitsOf(cluster: ObservedCluster, eager: Plan, patient: Plan): (move: O
   const siteOf = (each: Pick<GraphAction, 'resource' | 'node'>): string =>
     keyOf({ resource: topOf(each), node: each.node ?? '' });
 
-  const preparations = unaffectedBy(eager, preparationsIn(cluster, patient, eager));
+  const withoutMoves = preparationsIn(cluster, patient, eager);
+  const comingUp = Map.groupBy(
+    [...withoutMoves.values()].filter(({ event }) => bringsUp(event)),
+    topOf,
+  );
+  const preparations = unaffectedBy(eager, withoutMoves);
   const promising = new Map([...preparations].filter(([, each]) => isPromising(cluster, each)));
   const onSite = Map.groupBy(preparations.values(), siteOf);
   const anywhere = Map.groupBy(promising.values(), topOf);
@@ -60,7 +65,7 @@ function waitsOf(cluster: ObservedCluster, eager: Plan, patient: Plan): (move: O
     siteOf,
   );
 
-  return ({ arrivals, prerequisites, beneficiaries, isInterrupted, isPartlyThere }) => {
+  return ({ arrivals, prerequisites, beneficiaries, retriedRivals, isInterrupted, isPartlyThere }) => {
     const obstacles = arrivals.flatMap((site) => blocked.get(keyOf(site)) ?? []);
     // To wait, that part would have to move to the old node and back, and the two plans could alternate forever.
     if (isPartlyThere) return isInterrupted ? undefined : obstacles[0];
@@ -71,6 +76,7 @@ function waitsOf(cluster: ObservedCluster, eager: Plan, patient: Plan): (move: O
       ...there,
       ...arrivals.flatMap((site) => delayed.get(keyOf(site)) ?? []).map(({ id }) => delays.get(id)),
       ...beneficiaries.flatMap((resource) => anywhere.get(resource) ?? []),
+      ...retriedRivals.flatMap((resource) => comingUp.get(resource) ?? []),
       ...obstacles,
     ][0];
   };

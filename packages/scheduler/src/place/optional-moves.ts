@@ -22,6 +22,11 @@ export interface OptionalMove {
   readonly prerequisites: readonly Site[];
   /** The resources that the move makes room for, and all that they need. */
   readonly beneficiaries: readonly string[];
+  /**
+   * The separated resources that rely on a retry, and all that they need. A retry holds them on their nodes only for its duration, so
+   * a move that looks harmless meanwhile may be rejected before and after it.
+   */
+  readonly retriedRivals: readonly string[];
   /** True if a part of the service has failed or is being stopped, so that staying would not spare its clients. */
   readonly isInterrupted: boolean;
   /** True if a part of the service is already active on its new node, so that staying would move that part. */
@@ -35,7 +40,7 @@ export interface Site {
 
 /** `stay` is the forecast for the unit's current node, which has lost against `best`. Returns `null` if the move must not wait. */
 export function optionalMoveOf(
-  { context: { links }, placeable, unit, affected }: Comparison,
+  { context: { links, retries }, placeable, unit, affected }: Comparison,
   best: Forecast,
   stay: Forecast,
   lostBy: LostBy | undefined,
@@ -71,6 +76,9 @@ export function optionalMoveOf(
     ),
     beneficiaries: arrivals.flatMap((each) =>
       ofService.has(each.placeable) ? [] : withPrimaries(each.placeable, isNeed),
+    ),
+    retriedRivals: affected.flatMap((each) =>
+      each.influence === 'other' && retries.has(each.placeable) ? withPrimaries(each.placeable, isNeed) : [],
     ),
     isInterrupted,
     isPartlyThere: own.some((each) => isActiveThere(each.placeable, each.fit)),

@@ -569,6 +569,33 @@ check('a retry', [
   ],
 ]);
 
+it('an attempt moves nothing that stays before it and after its success, whatever two separated services prefer', () => {
+  const NODES = ['n1', 'n2', 'n3'];
+  const PRIORITIES = [0, 10, 100];
+  const sketches = NODES.flatMap((mailNode) =>
+    NODES.flatMap((shopNode) =>
+      PRIORITIES.flatMap((priority) =>
+        [separate('shop', 'mail'), separate('mail', 'shop')].map((separation) => ({
+          nodes: 3,
+          resources: [ranked('mail', 10), promotable('db'), 'shop', clone('cache'), ranked('proxy', priority)],
+          now: 'db mail | db* shop | db',
+          scores: { db: NODES.map((node) => (node === shopNode ? 10_000 : 1000)) },
+          constraints: [
+            ...[colocate('shop', 'promoted db'), colocate('proxy', 'shop'), colocate('proxy', 'cache')],
+            ...[separation, locate('mail', mailNode, 5000)],
+          ],
+        })),
+      ),
+    ),
+  );
+  const moves = (sketch: Sketch) => schedule(modelOf(sketch)).summary.filter(({ verb }) => verb !== 'Start');
+  const bans = NODES.map((node) => ban('cache', node));
+  const harmless = sketches.filter((sketch) => [plus(sketch, ...bans), sketch].flatMap(moves).length === 0);
+  const attempts = NODES.map((node) => ({ resource: 'cache', operation: 'start', node }) as const);
+  expect(harmless).not.toEqual([]);
+  expect(harmless.flatMap((sketch) => moves({ ...sketch, more: { attempts } }))).toEqual([]);
+});
+
 const REFUSED = {
   resources: [promotable('v1'), promotable('v2'), 'web'],
   now: 'v1 v2 | v1 v2',
