@@ -65,7 +65,7 @@ function waitsOf(cluster: ObservedCluster, eager: Plan, patient: Plan): (move: O
     siteOf,
   );
 
-  return ({ arrivals, prerequisites, beneficiaries, retriedRivals, isInterrupted, isPartlyThere }) => {
+  return ({ arrivals, prerequisites, beneficiaries, retriedOthers, isInterrupted, isPartlyThere }) => {
     const obstacles = arrivals.flatMap((site) => blocked.get(keyOf(site)) ?? []);
     // To wait, that part would have to move to the old node and back, and the two plans could alternate forever.
     if (isPartlyThere) return isInterrupted ? undefined : obstacles[0];
@@ -76,7 +76,7 @@ function waitsOf(cluster: ObservedCluster, eager: Plan, patient: Plan): (move: O
       ...there,
       ...arrivals.flatMap((site) => delayed.get(keyOf(site)) ?? []).map(({ id }) => delays.get(id)),
       ...beneficiaries.flatMap((resource) => anywhere.get(resource) ?? []),
-      ...retriedRivals.flatMap((resource) => comingUp.get(resource) ?? []),
+      ...retriedOthers.flatMap((resource) => comingUp.get(resource) ?? []),
       ...obstacles,
     ][0];
   };

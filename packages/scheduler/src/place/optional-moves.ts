@@ -26,7 +26,7 @@ export interface OptionalMove {
    * The separated resources that rely on a retry, and all that they need. A retry holds them on their nodes only for its duration, so
    * a move that looks harmless meanwhile may be rejected before and after it.
    */
-  readonly retriedRivals: readonly string[];
+  readonly retriedOthers: readonly string[];
   /** True if a part of the service has failed or is being stopped, so that staying would not spare its clients. */
   readonly isInterrupted: boolean;
   /** True if a part of the service is already active on its new node, so that staying would move that part. */
@@ -77,7 +77,7 @@ export function optionalMoveOf(
     beneficiaries: arrivals.flatMap((each) =>
       ofService.has(each.placeable) ? [] : withPrimaries(each.placeable, isNeed),
     ),
-    retriedRivals: affected.flatMap((each) =>
+    retriedOthers: affected.flatMap((each) =>
       each.influence === 'other' && retries.has(each.placeable) ? withPrimaries(each.placeable, isNeed) : [],
     ),
     isInterrupted,
