@@ -65,6 +65,17 @@ describe('the watchdog', () => {
     expect(check()).toMatchObject({ device: 'feed' });
   });
 
+  it('is fed in time if quorum returns shortly before the reset', () => {
+    const check = armed();
+    let [effects, sinceFeedMs] = [check(), 0];
+    do {
+      const passMs = effects.againMs ?? TIMEOUT_MS;
+      sinceFeedMs += passMs;
+      effects = check({ quorate: sinceFeedMs > TIMEOUT_MS - 100 }, passMs);
+    } while (effects.device !== 'feed');
+    expect(sinceFeedMs).toBeLessThan(TIMEOUT_MS);
+  });
+
   it('is not fed if the node was briefly quorate between two checks', () => {
     const core = new WatchdogCore(DETECTION_MS, false);
     core.step({ type: 'opened', timeoutMs: TIMEOUT_MS, nowMs: 0 });

@@ -19,6 +19,8 @@ import type { GuardTerms, WatchdogView } from '../../contract.ts';
 /** Number of health checks, and therefore feeds, per watchdog timeout. */
 const FEEDS_PER_TIMEOUT = 5;
 const FEED_MS_MAX = 1000;
+/** The interval of the checks while the watchdog is not fed, so that a quorum which returns late still prevents the reset. */
+const STARVED_CHECK_MS = 50;
 /**
  * Retry interval for opening the device. It is short because the device is still counting down after a process restart.
  */
@@ -220,10 +222,11 @@ export class WatchdogCore {
       return { ...NOTHING, ...next, rememberQuorate, ...starvedReason };
     }
     if (reason === null) this.#fedAtMs = nowMs;
+    const unorderedMs = reason === null ? FEED_MS_MAX : STARVED_CHECK_MS;
     return {
       device: reason === null ? 'feed' : 'nothing',
       rememberQuorate,
-      againMs: Math.min(this.#order ? ORDERED_FEED_MS : FEED_MS_MAX, this.#timeoutMs / FEEDS_PER_TIMEOUT),
+      againMs: Math.min(this.#order ? ORDERED_FEED_MS : unorderedMs, this.#timeoutMs / FEEDS_PER_TIMEOUT),
       ...starvedReason,
     };
   }
