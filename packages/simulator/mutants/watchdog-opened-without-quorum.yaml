@@ -3,6 +3,6 @@ caught-by: --seeds 100 --from 2
 edits:
   - file: packages/membership/src/core/guard/watchdog-core.ts
     find: |
-      const next = reason === null
+      if (reason !== null) return
     replace: |
-      const next = true
+      if (reason !== null && this.#timeoutMs !== null) return

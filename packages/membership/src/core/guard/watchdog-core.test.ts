@@ -3,6 +3,7 @@ import { quorumAnsweredMs, WatchdogCore, type WatchdogEffects, type WatchdogFact
 
 const DETECTION_MS = 640;
 const TIMEOUT_MS = 10_000;
+const ORDER = { detectionMs: DETECTION_MS, timeoutMs: TIMEOUT_MS, isReset: false };
 const WELL: WatchdogFacts = {
   unhealthy: [],
   isOperational: true,
@@ -36,13 +37,12 @@ describe('the watchdog', () => {
 
   it("tells the peer's silence under an order from a later reason that certainly resets the host", () => {
     const core = new WatchdogCore(DETECTION_MS, true, false);
-    const order = { detectionMs: DETECTION_MS, timeoutMs: TIMEOUT_MS, isReset: false };
-    core.step({ type: 'order', order });
+    core.step({ type: 'order', order: ORDER });
     core.step({ type: 'opened', timeoutMs: TIMEOUT_MS, nowMs: 0 });
     const check = () => core.step({ type: 'check', facts: { ...WELL, peerAnsweredMs: 1000 }, nowMs: 1000 });
     expect(check()).toMatchObject({ device: 'nothing', awaitsContest: true });
     expect(check()).not.toHaveProperty('starvedReason');
-    core.step({ type: 'order', order: { ...order, isReset: true } });
+    core.step({ type: 'order', order: { ...ORDER, isReset: true } });
     const { starvedReason, awaitsContest } = check();
     expect([starvedReason, awaitsContest]).toEqual([expect.stringContaining('fence itself'), undefined]);
   });
@@ -65,15 +65,22 @@ describe('the watchdog', () => {
     expect(check()).toMatchObject({ device: 'feed' });
   });
 
-  it('is fed in time if quorum returns shortly before the reset', () => {
-    const check = armed();
-    let [effects, sinceFeedMs] = [check(), 0];
-    do {
-      const passMs = effects.againMs ?? TIMEOUT_MS;
-      sinceFeedMs += passMs;
-      effects = check({ quorate: sinceFeedMs > TIMEOUT_MS - 100 }, passMs);
-    } while (effects.device !== 'feed');
-    expect(sinceFeedMs).toBeLessThan(TIMEOUT_MS);
+  it.each([
+    { name: 'quorum', order: null, missing: { quorate: false } },
+    { name: 'the peer of an order', order: ORDER, missing: { peerAnsweredMs: Number.POSITIVE_INFINITY } },
+  ])('is fed in time if $name returns shortly before the reset', ({ order, missing }) => {
+    const core = new WatchdogCore(DETECTION_MS, true, order === null);
+    core.step({ type: 'order', order });
+    core.step({ type: 'opened', timeoutMs: TIMEOUT_MS, nowMs: 0 });
+    const returnsAtMs = TIMEOUT_MS - 100;
+    const fedAtMs: number[] = [];
+    for (let nowMs = 0; nowMs < TIMEOUT_MS; ) {
+      const facts = { ...WELL, peerAnsweredMs: 0, ...(nowMs < returnsAtMs && missing) };
+      const { device, againMs } = core.step({ type: 'check', facts, nowMs });
+      if (device === 'feed') fedAtMs.push(nowMs);
+      nowMs += againMs || TIMEOUT_MS;
+    }
+    expect(fedAtMs[0]).toBeGreaterThanOrEqual(returnsAtMs);
   });
 
   it('is not fed if the node was briefly quorate between two checks', () => {

@@ -19,12 +19,11 @@ import type { GuardTerms, WatchdogView } from '../../contract.ts';
 /** Number of health checks, and therefore feeds, per watchdog timeout. */
 const FEEDS_PER_TIMEOUT = 5;
 const FEED_MS_MAX = 1000;
-/** The interval of the checks while the watchdog is not fed, so that a quorum which returns late still prevents the reset. */
-const STARVED_CHECK_MS = 50;
 /**
- * Retry interval for opening the device. It is short because the device is still counting down after a process restart.
+ * The interval of the checks while the watchdog may not be fed. It is short because the device is counting down, also
+ * before a restarted process has opened it. A quorum or a peer that returns late must still prevent the reset.
  */
-const OPEN_RETRY_MS = 50;
+const STARVED_CHECK_MS = 50;
 /**
  * The watchdog treats the ring as unhealthy if forming a new ring takes longer than this multiple of `detectionMs`, or
  * than `FORMING_MS_MIN` if that is longer.
@@ -217,18 +216,12 @@ export class WatchdogCore {
       (reason === null) === (this.#starvedFor === null) && awaitsContest === (this.#starvedFor === peerIsSilent());
     const starvedReason = isSame ? {} : { starvedReason: reason, ...(awaitsContest && { awaitsContest }) };
     this.#starvedFor = reason;
-    if (this.#timeoutMs === null) {
-      const next = reason === null ? { device: 'open' as const } : { againMs: OPEN_RETRY_MS };
-      return { ...NOTHING, ...next, rememberQuorate, ...starvedReason };
-    }
-    if (reason === null) this.#fedAtMs = nowMs;
-    const unorderedMs = reason === null ? FEED_MS_MAX : STARVED_CHECK_MS;
-    return {
-      device: reason === null ? 'feed' : 'nothing',
-      rememberQuorate,
-      againMs: Math.min(this.#order ? ORDERED_FEED_MS : unorderedMs, this.#timeoutMs / FEEDS_PER_TIMEOUT),
-      ...starvedReason,
-    };
+    const reports = { rememberQuorate, ...starvedReason };
+    if (reason !== null) return { ...reports, device: 'nothing', againMs: STARVED_CHECK_MS };
+    if (this.#timeoutMs === null) return { ...reports, device: 'open', againMs: null };
+    this.#fedAtMs = nowMs;
+    const againMs = Math.min(this.#order ? ORDERED_FEED_MS : FEED_MS_MAX, this.#timeoutMs / FEEDS_PER_TIMEOUT);
+    return { ...reports, device: 'feed', againMs };
   }
 
   #reasonToStarve(facts: WatchdogFacts, nowMs: number): string | null {
