@@ -7,6 +7,7 @@
  */
 import { NyxError, t } from '@nyx/foundation';
 import type { TimingView } from '../contract.ts';
+import { shortestRingWatchdogMs } from '../core/guard/guard-terms.ts';
 import type { RingTiming } from '../core/ring/options.ts';
 
 export type TimingProfile = 'fast' | 'default' | 'wide-area' | 'vm';
@@ -59,11 +60,6 @@ export const TIMING_PROFILES: Readonly<Record<TimingProfile, TimingView>> = {
 const SMALLEST_MS = 5;
 const LARGEST_MS = 600_000;
 const BEATS_IN_SUSPICION = 3;
-/**
- * Safety factor for the watchdog timeout. While a new ring forms, members can be without quorum for a suspicion timeout
- * plus a consensus timeout. The watchdog must outlast that even if a third of its timeout has already elapsed.
- */
-const WATCHDOG_SHARE = 1.5;
 
 /**
  * The idle token is held for this fraction of the token timeout, which leaves time for two consecutive token losses.
@@ -123,7 +119,7 @@ export function checkTiming(timing: TimingView, watchdogTimeoutMs: number | null
       t`${'joinTimeoutMs'} is ${timing.joinTimeoutMs}, but must be below ${'consensusTimeoutMs'}, ${timing.consensusTimeoutMs}`,
     );
   }
-  const watchdogMsMin = WATCHDOG_SHARE * (timing.suspicionTimeoutMs + timing.consensusTimeoutMs);
+  const watchdogMsMin = shortestRingWatchdogMs(timing);
   if (watchdogTimeoutMs !== null && watchdogTimeoutMs < watchdogMsMin) {
     refuse(
       t`the watchdog timeout of ${watchdogTimeoutMs} ms could expire while a new ring is forming; with these timings it must be at least ${watchdogMsMin} ms`,

@@ -1,4 +1,5 @@
 /** Generates the ring scenario for a seed: cluster size, network behavior, faults and load. */
+import { shortestRingWatchdogMs } from '@nyx/membership/core/guard/guard-terms';
 import type { LinkPolicy } from '@nyx/membership/core/links/links-io';
 import { OPEN_BYTES_MAX } from '@nyx/membership/core/links/reassembler';
 import type { QuorumOptions, RingLimits, RingTiming } from '@nyx/membership/core/ring/options';
@@ -260,14 +261,12 @@ function drawScenario(random: SeededRandom): Scenario {
   const lossy = random.chance(0.7);
   const linkCount = random.pick(nodeCount > NODES_OF_MANY_LINKS ? [0, 0, 1, 2] : [0, 0, 1, 2, 2, 3]);
   const isFaulty = random.chance(0.05);
-  const watchdogShare = !twoNode && linkCount > 0 && random.chance(0.4) ? random.pick([1.5, 2]) : null;
+  const watchdogShare = !twoNode && linkCount > 0 && random.chance(0.4) ? random.pick([1, 1.25]) : null;
   const frameBytesMax = random.pick([700, 1500, 8000]);
   const policy = random.pick(['passive', 'active', 'round-robin'] as const);
   const heartbeats = drawHeartbeats(random, nodeCount, linkCount);
-  // Keep the simulated watchdog timeout at or above the minimum that production requires
-  // (docs/internals/membership/watchdog.md).
   const watchdogTimeoutMs =
-    watchdogShare && watchdogShare * (heartbeats.suspicionTimeoutMs + SIMULATED_TIMING.consensusTimeoutMs);
+    watchdogShare && watchdogShare * shortestRingWatchdogMs({ ...SIMULATED_TIMING, ...heartbeats });
   const ringFramesMax = random.stream('numbers').chance(0.25)
     ? random.between(600, 1500)
     : DEFAULT_RING_LIMITS.ringFramesMax;
