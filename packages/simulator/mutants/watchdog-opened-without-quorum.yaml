@@ -3,6 +3,6 @@ caught-by: --seeds 100 --from 2
 edits:
   - file: packages/membership/src/core/guard/watchdog-core.ts
     find: |
-      if (reason !== null) return
+      if (reason !== null)
     replace: |
-      if (reason !== null && this.#timeoutMs !== null) return
+      if (reason !== null && this.#timeoutMs !== null)
