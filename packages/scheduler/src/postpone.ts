@@ -1,9 +1,11 @@
 /**
  * Postpones each optional move until its destination is ready, as "When a move waits" in `docs/reference/scheduling.md` states.
  *
- * The plan without any optional move shows what can start without one. A move waits only for actions of that plan, so each wait ends.
+ * The plan without any optional move shows what can start without one. A move waits only for actions of that plan, or for its end,
+ * so each wait ends.
  */
 
+import { stripInstance } from './model/names.ts';
 import type { ConstrainedCluster, ObservedCluster } from './observe/observe.ts';
 import type { OptionalMove, Site } from './place/optional-moves.ts';
 import { type Placed, place } from './place/place.ts';
@@ -39,16 +41,14 @@ const keyOf = ({ resource, node }: Site): string => `${resource} ${node}`;
 
 /** Returns a function that gives the first thing for which a move of the plan `eager` waits, if any. */
 function waitsOf(cluster: ObservedCluster, eager: Plan, patient: Plan): (move: OptionalMove) => Awaited | undefined {
-  const tops = new Map(cluster.slots.map(({ id, top }) => [id, top]));
-  const topOf = ({ resource }: Pick<Awaited, 'resource'>): string => tops.get(resource ?? '') ?? '';
+  const tops = new Map(cluster.slots.map(({ id, top }) => [stripInstance(id), top]));
+  const topOf = ({ resource }: Pick<Awaited, 'resource'>): string => tops.get(stripInstance(resource ?? '')) ?? '';
   const siteOf = (each: Pick<GraphAction, 'resource' | 'node'>): string =>
     keyOf({ resource: topOf(each), node: each.node ?? '' });
 
   const withoutMoves = preparationsIn(cluster, patient, eager);
-  const comingUp = Map.groupBy(
-    [...withoutMoves.values()].filter(({ event }) => bringsUp(event)),
-    topOf,
-  );
+  const comingUp = [...withoutMoves.values()].filter(({ event }) => bringsUp(event));
+  const retried = Map.groupBy([...comingUp, ...attemptsInProgress(cluster)], topOf);
   const preparations = unaffectedBy(eager, withoutMoves);
   const promising = new Map([...preparations].filter(([, each]) => isPromising(cluster, each)));
   const onSite = Map.groupBy(preparations.values(), siteOf);
@@ -76,11 +76,17 @@ function waitsOf(cluster: ObservedCluster, eager: Plan, patient: Plan): (move: O
       ...there,
       ...arrivals.flatMap((site) => delayed.get(keyOf(site)) ?? []).map(({ id }) => delays.get(id)),
       ...beneficiaries.flatMap((resource) => anywhere.get(resource) ?? []),
-      ...retriedOthers.flatMap((resource) => comingUp.get(resource) ?? []),
+      ...retriedOthers.flatMap((resource) => retried.get(resource) ?? []),
       ...obstacles,
     ][0];
   };
 }
+
+/** An attempt holds its service until its transition ends, which is later than its last start. */
+const attemptsInProgress = ({ model: { attempts = [] } }: ObservedCluster): readonly Awaited[] =>
+  attempts.flatMap(({ isInProgress, operation: event, resource, node }) =>
+    isInProgress ? { event, resource, node } : [],
+  );
 
 /** Identifies an action in all plans. Its ID does not, because two plans can number the instances of a clone differently. */
 const workOf = ({ kind, recordedAs, node, intervalMs }: GraphAction): string =>

@@ -88,6 +88,8 @@ export interface ClusterModel {
     readonly resource: string;
     readonly node: string;
     readonly operation: 'start' | 'promote';
+    /** True until the transition of the attempt ends, even if the operation has succeeded. The cluster is scheduled again then. */
+    readonly isInProgress?: boolean;
   }[];
   /** The primitives that are never tried again despite their failures. Used only for explanations. */
   readonly withoutRetry?: readonly string[];

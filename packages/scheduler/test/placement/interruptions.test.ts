@@ -594,6 +594,15 @@ it('an attempt moves nothing that stays before it and after its success, whateve
   const attempts = NODES.map((node) => ({ resource: 'cache', operation: 'start', node }) as const);
   expect(harmless).not.toEqual([]);
   expect(harmless.flatMap((sketch) => moves({ ...sketch, more: { attempts } }))).toEqual([]);
+
+  const more = { attempts: attempts.map((attempt) => ({ ...attempt, isInProgress: true })) };
+  const steps = [
+    'db mail cache | db* shop | db',
+    'db mail | db* shop cache proxy | db',
+    'db mail cache | db* shop cache | db cache',
+    'db mail cache | db* shop cache proxy | db cache',
+  ];
+  for (const now of steps) expect(harmless.flatMap((sketch) => moves({ ...sketch, now, more }))).toEqual([]);
 });
 
 const REFUSED = {

@@ -60,12 +60,14 @@ export function instanceModels(
  */
 function attemptModels(cluster: ClusterState, instance: Instance): NonNullable<ClusterModel['attempts']> {
   const { resource, node, state, failures } = instance;
+  const isInProgress = isInAttempt(cluster, resource);
   const isOpen = (failure: Instance['failures'][number]): boolean => {
-    if (isInAttempt(cluster, resource)) return failure.isWaived === true;
+    if (isInProgress) return failure.isWaived === true;
     if (state === 'promoted' || (state === 'started' && proofFor(failure) === 'start')) return false;
     return failure.isUnproven === true;
   };
-  return [...new Set(failures.filter(isOpen).map(proofFor))].map((operation) => ({ resource, node, operation }));
+  const operations = new Set(failures.filter(isOpen).map(proofFor));
+  return [...operations].map((operation) => ({ resource, node, operation, isInProgress }));
 }
 
 function historyModel(
