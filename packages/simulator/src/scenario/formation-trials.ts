@@ -62,10 +62,7 @@ function standsStillForLong(context: TrialContext): void {
   survive(context, node, boundMs, `a stall of node ${node.id} leads to a new ring of the others`);
   while (!node.answers) runFor(world, 1);
   world.network.loses = () => false;
-  // Allow more time with more than two nodes: the resumed node may reconnect to its peers at different moments, which
-  // makes the first consensus round fail.
-  const awakeMs = world.hosts.length === 2 ? AWAKE_MS : SETTLED_MS;
-  context.within(awakeMs, `node ${node.id} is back after its stall`, () => hasConverged(world));
+  context.within(AWAKE_MS, `node ${node.id} is back after its stall`, () => hasConverged(world));
 }
 
 function startsAllAtOnce(context: TrialContext): void {

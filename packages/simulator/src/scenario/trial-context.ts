@@ -13,12 +13,12 @@ import { areOneRing, describeRings, hasConverged, ringsOf, runFor } from './conv
 /** The time limit, after a crash is detected, for the survivors to form a ring and synchronize their groups. */
 export const FORMATION_MS = 30;
 /**
- * The time limit for all nodes to form one ring after a node starts or a link is restored. Allows for one or two failed
- * consensus rounds.
+ * The time limit for all nodes to form one ring after a node starts or a link is restored. Allows for the delays after
+ * a few failed merges.
  */
 export const RETURN_MS = 1500;
 /**
- * The time limit for forming one ring when all nodes meet at once, so that several consensus rounds can fail. It equals
+ * The time limit for forming one ring when all nodes meet at once, so that many merges can fail. It equals
  * the limit for converging after the fault phase.
  */
 export const SETTLED_MS = 6000;
@@ -82,7 +82,10 @@ export class TrialContext implements Checker {
     for (const { node, reason } of event.left) entryOf(this.reasons, node, () => new Set()).add(reason);
   }
 
-  onTrace(_process: SimulatedProcess, trace: Trace): void {
+  onTrace(process: SimulatedProcess, trace: Trace): void {
+    // A trial's disturbance is reported by the links or by another ring. A watchdog may fire during a longer wait.
+    if (trace.type === 'consensus-timeout')
+      this.fail(`${process.name} waited a consensus timeout for the nodes ${trace.failed.join(' ')}`);
     if (trace.type === 'gather') this.gathers.add(`${trace.from}: ${trace.reason}`);
     if (trace.type === 'messages-retransmitted') this.retransmissions++;
     this.#hears(trace);

@@ -7,7 +7,7 @@
 import type { NodeId } from '@nyx/foundation';
 import type { GatherReason, RingState } from './effects.ts';
 import { encodeFrame } from './frame-codec.ts';
-import type { JoinFrame } from './frames.ts';
+import type { AnnouncementFrame, JoinFrame } from './frames.ts';
 import { GatherSets } from './gather-sets.ts';
 import type { RingContext } from './ring-context.ts';
 
@@ -77,6 +77,17 @@ export class Gathering {
       this.#sets?.receive(from, join.proc, join.failed);
     }
     if (outcome === 'agreed' || outcome === 'changed') this.checkConsensus();
+  }
+
+  /**
+   * Gives up on a candidate whose ring includes a node that this node has marked as failed or cannot reach. That ring
+   * follows none of this node's joins, so the wait could end only with the consensus timeout (deviation D19).
+   */
+  onAnnouncement(from: NodeId, { ring, members }: AnnouncementFrame): void {
+    const { committed, peers } = this.#context;
+    if (committed.hasAbandoned(from, ring.seq)) return;
+    const failed = this.#sets?.failed ?? [];
+    if (members.some((node) => failed.includes(node) || !peers.isReachable(node))) this.giveUp(from);
   }
 
   giveUp(node: NodeId): void {
