@@ -39,7 +39,7 @@ const TOKEN_MIN_MS = 1000;
 const GRACE_PERIOD_MAX_MS = 600_000;
 const WATCHDOG_MAX_MS = 255_000;
 /**
- * The watchdog timeout must be at least this multiple of the suspicion timeout plus two consensus timeouts. See
+ * The watchdog timeout must be at least this multiple of the suspicion and consensus timeouts together. See
  * docs/internals/membership/watchdog.md.
  */
 const WATCHDOG_PER_RECOVERY = 1.5;
@@ -168,7 +168,7 @@ function convertWatchdog(
   const neededMs = Math.max(
     WATCHDOG_TIMEOUT_MS,
     Math.min(WATCHDOG_MAX_MS, (parseIntervalMs(timeout) ?? 0) / 2),
-    WATCHDOG_PER_RECOVERY * (suspicionTimeoutMs + 2 * consensusTimeoutMs),
+    WATCHDOG_PER_RECOVERY * (suspicionTimeoutMs + consensusTimeoutMs),
   );
   const timeoutMs = Math.ceil(neededMs / 1000) * 1000;
   const judgement = judgeWatchdog(conversion, selfFencing, timeoutMs, suspicionTimeoutMs);

@@ -98,7 +98,7 @@ it('watchdog fencing with three nodes becomes self-fencing', () => {
 
 it('the report states the watchdog timeout and the wait for self-fencing', () => {
   const { changes } = imported({ nodeCount: 3, options: DISKLESS, totem: 'token: 10000' });
-  expect(changes).toMatch(/timeout of 55s.*about 357s.*add a fence device/);
+  expect(changes).toMatch(/timeout of 36s.*about 241s.*add a fence device/);
 });
 
 it.each<readonly [string, OldCluster]>([

@@ -112,7 +112,7 @@ describe.skipIf(!canMakeNodes || skipReasonForHosts() !== null)(
 
     it('warns of the interruption without fencing, and then of a watchdog that cannot be opened', async () => {
       const before = await service();
-      await edit('s/^fencing:.*/fencing: unfenced/; $a watchdog: { device: /dev/missing, timeout: 180s }');
+      await edit('s/^fencing:.*/fencing: unfenced/; $a watchdog: { device: /dev/missing, timeout: 120s }');
       await restartInTurn('interrupts the services');
       await untilWhole(site().first, (problems) => problems.some(({ code }) => code === 'NYX_RING_WATCHDOG_FAILED'));
       expect(await service()).not.toEqual(before);

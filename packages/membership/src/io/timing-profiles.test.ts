@@ -3,7 +3,7 @@ import { checkTiming, ringTimingOf, TIMING_PROFILES } from './timing-profiles.ts
 
 describe('the timing', () => {
   it.each(Object.values(TIMING_PROFILES))('of each profile is valid: $profile', (timing) => {
-    expect(() => checkTiming(timing, { vm: 180_000, 'wide-area': 35_000 }[timing.profile] ?? 5000)).not.toThrow();
+    expect(() => checkTiming(timing, timing.profile === 'vm' ? 120_000 : 20_000)).not.toThrow();
     const ring = ringTimingOf(timing);
     expect(ring.tokenHoldMs + 2 * ring.tokenRetransmitMs).toBeLessThan(ring.tokenTimeoutMs);
     expect(ring.tokenHoldMs).toBeLessThan(ring.tokenTimeoutMs / 3);
@@ -34,6 +34,6 @@ describe('the timing', () => {
   });
 
   it('is rejected if the watchdog could fire while a new ring is forming', () => {
-    expect(() => checkTiming(TIMING_PROFILES['wide-area'], 10_000)).toThrow(/it must be at least 33300 ms/);
+    expect(() => checkTiming(TIMING_PROFILES['wide-area'], 10_000)).toThrow(/it must be at least 18900 ms/);
   });
 });

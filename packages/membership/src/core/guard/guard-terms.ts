@@ -1,14 +1,15 @@
 /** Computes the shortest timeout of a node's watchdog, and how long its peers must wait before treating it as reset. */
 import type { GuardTerms, TimingView } from '../../contract.ts';
 
-/** A node that was wrongly excluded can miss this many rings before it rejoins, and waits a consensus timeout for each. */
-const FAILED_CONSENSUS_ROUNDS = 2;
 /** The watchdog must outlast the time without quorum even if a third of its timeout has already elapsed. */
 const TIMEOUT_PER_QUORUM_LOSS = 1.5;
 
-/** Returns the shortest watchdog timeout in milliseconds that does not reset healthy members while a new ring forms. */
+/**
+ * Returns the shortest permitted watchdog timeout in milliseconds. It outlasts the detection of a failure and the
+ * forming of a new ring, even if one consensus round times out.
+ */
 export function shortestRingWatchdogMs(timing: Pick<TimingView, 'suspicionTimeoutMs' | 'consensusTimeoutMs'>): number {
-  return TIMEOUT_PER_QUORUM_LOSS * (timing.suspicionTimeoutMs + FAILED_CONSENSUS_ROUNDS * timing.consensusTimeoutMs);
+  return TIMEOUT_PER_QUORUM_LOSS * (timing.suspicionTimeoutMs + timing.consensusTimeoutMs);
 }
 
 /** Allowance for inaccurate watchdog timers, as a fraction of the timeout. */
