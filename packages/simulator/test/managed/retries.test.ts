@@ -145,6 +145,24 @@ constraints: [{ colocate: address, with: disk }, { colocate: web, with: address 
     }
   });
 
+  it.each([
+    ['start', 'web', /start web/],
+    ['promote', DATA, /promote/],
+  ])('tells the scheduler of an attempt to %s %s exactly until its transition ends', (operation, resource, pattern) => {
+    const { scene, fault } = failing(pattern, { document: ON_DATA });
+    const core = scene.core('node-1');
+    const inProgress = () => core.schedulerModel()?.attempts?.filter(({ isInProgress }) => isInProgress) ?? [];
+    expect(inProgress()).toEqual([]);
+    fault.pattern = null;
+    scene.runUntil(() => core.state.transition.isAttempt, ATTEMPT_MS);
+    scene.runUntil(() => {
+      if (core.state.transition.isAttempt) expect(inProgress()[0]).toMatchObject({ operation, resource });
+      return core.state.settled;
+    });
+    scene.expectService(scene.placeOf('web') ?? '');
+    expect(inProgress()).toEqual([]);
+  });
+
   it('counts as down throughout an attempt that begins with a probe', () => {
     const { scene } = failing(/start disk/, RETRIED, 6);
     const core = scene.core('node-1');
