@@ -1,11 +1,11 @@
-/** Three membership cores in virtual time, for tests that choose or forge single frames. */
+/** A few membership cores in virtual time, for tests that choose or forge single frames. */
 import { incarnation, type NodeId, nodeId, nodeName } from '@nyx/foundation';
 import type { RingEffects } from '../src/core/ring/effects.ts';
 import type { RingEvent, RingTimer } from '../src/core/ring/inputs.ts';
 import { createMembershipCore } from '../src/core/ring/membership-core.ts';
 import { DEFAULT_RING_LIMITS, RING_FORMAT } from '../src/core/ring/options.ts';
 
-export const [ONE, TWO, THREE] = [nodeId(1), nodeId(2), nodeId(3)];
+export const [ONE, TWO, THREE, FOUR] = [nodeId(1), nodeId(2), nodeId(3), nodeId(4)];
 export const NODES = [ONE, TWO, THREE];
 export const TIMING = {
   tokenTimeoutMs: 1000,
@@ -24,6 +24,7 @@ type Core = ReturnType<typeof createMembershipCore>;
 /** Connects membership cores in virtual time, with instant delivery and instant disk writes. */
 export class Bus {
   nowMs = 0;
+  readonly #nodes: readonly NodeId[];
   readonly #cores = new Map<NodeId, Core>();
   readonly #timers = new Map<NodeId, Map<RingTimer, number>>();
   readonly #reachable = new Set<string>();
@@ -32,12 +33,13 @@ export class Bus {
   /** Filter that decides whether a frame is delivered. */
   passes: (from: NodeId, to: NodeId, frame: Uint8Array) => boolean = () => true;
 
-  constructor(reserved: Partial<Record<number, number>> = {}) {
-    for (const self of NODES) {
+  constructor(reserved: Partial<Record<number, number>> = {}, nodes = NODES) {
+    this.#nodes = nodes;
+    for (const self of nodes) {
       const core = createMembershipCore({
         self,
         incarnation: incarnation(self),
-        nodes: NODES.map((id) => ({ id, name: nodeName(`node-${id}`), votes: 1 })),
+        nodes: nodes.map((id) => ({ id, name: nodeName(`node-${id}`), votes: 1 })),
         quorum: { twoNode: false, waitForAll: false, expectedVotes: null },
         timing: TIMING,
         limits: DEFAULT_RING_LIMITS,
@@ -67,7 +69,7 @@ export class Bus {
   }
 
   silence(node: NodeId): void {
-    for (const peer of NODES) {
+    for (const peer of this.#nodes) {
       if (!this.#reachable.delete(`${peer} ${node}`)) continue;
       this.#reachable.delete(`${node} ${peer}`);
       this.give(peer, { type: 'peer-suspected', node });
@@ -88,7 +90,7 @@ export class Bus {
       const arrived = this.#flying;
       this.#flying = [];
       for (const { from, to, frame } of arrived) this.frame(from, to, frame);
-      for (const node of NODES) {
+      for (const node of this.#nodes) {
         for (const [timer, atMs] of [...(this.#timers.get(node) ?? [])]) {
           if (atMs > this.nowMs || this.#timers.get(node)?.get(timer) !== atMs) continue;
           this.#timers.get(node)?.delete(timer);
@@ -119,7 +121,7 @@ export class Bus {
       if (request.type === 'reserve-ring-seq') this.give(node, { type: 'ring-seq-reserved', upTo: request.upTo });
     }
     for (const { to, frame } of effects.send) {
-      for (const peer of to === 'all' ? NODES.filter((other) => other !== node) : [to]) {
+      for (const peer of to === 'all' ? this.#nodes.filter((other) => other !== node) : [to]) {
         this.#flying.push({ from: node, to: peer, frame });
       }
     }

@@ -3,6 +3,6 @@ caught-by: --seeds 60 --from 1
 edits:
   - file: packages/membership/src/core/ring/gathering.ts
     find: |
-      committed.hasAbandoned(from, ring.seq)
+      committed.hasAbandoned(node, ring.seq)
     replace: |
       ring.seq > 0

@@ -1,7 +1,7 @@
 /** Tests how a healthy node returns after the others have formed a ring without it. */
 import type { NodeId } from '@nyx/foundation';
 import { describe, expect, test } from 'vitest';
-import { allConnected, type Bus, NODES, ONE, THREE, TIMING, TWO } from '../../../test/ring-bus.ts';
+import { allConnected, Bus, FOUR, NODES, ONE, THREE, TIMING, TWO } from '../../../test/ring-bus.ts';
 import { encodeFrame } from './frame-codec.ts';
 import { RING_FORMAT } from './options.ts';
 
@@ -78,4 +78,24 @@ test('a delayed announcement of a former ring does not exclude its sender when a
   bus.frame(TWO, THREE, encodeFrame({ type: 'announcement', ring, members: [ONE, TWO], reachable: NODES, formats }));
   bus.run(100);
   expect(bus.ringAfter(THREE, present)).toEqual([TWO, THREE]);
+});
+
+test('a member that misses the joins of a merge is not excluded when another member fails', () => {
+  const bus = new Bus({}, [...NODES, FOUR]);
+  bus.connect(ONE, TWO);
+  bus.connect(ONE, FOUR);
+  bus.connect(TWO, FOUR);
+  bus.run(3000);
+  const present = ringSeqOf(bus, FOUR);
+  bus.passes = (_, to) => to !== TWO;
+  for (const member of [ONE, TWO, FOUR]) bus.connect(THREE, member);
+  bus.run(TIMING.mergeIntervalMs);
+  expect([TWO, THREE, FOUR].map((node) => bus.core(node).state())).toEqual(['operational', 'gather', 'gather']);
+  bus.passes = (from, to) => from !== ONE && to !== TWO;
+  for (const node of [THREE, FOUR]) bus.give(node, { type: 'peer-suspected', node: ONE });
+  bus.run(2 * TIMING.mergeIntervalMs);
+  bus.passes = () => true;
+  bus.silence(ONE);
+  bus.run(100);
+  expect(bus.ringAfter(FOUR, present)).toEqual([TWO, THREE, FOUR]);
 });

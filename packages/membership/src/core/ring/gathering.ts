@@ -85,7 +85,8 @@ export class Gathering {
    */
   onAnnouncement(from: NodeId, { ring, members }: AnnouncementFrame): void {
     const { committed, peers } = this.#context;
-    if (committed.hasAbandoned(from, ring.seq)) return;
+    // A member that has abandoned the ring makes the sender gather too, and would adopt this node's accusation.
+    if (members.some((node) => committed.hasAbandoned(node, ring.seq))) return;
     const failed = this.#sets?.failed ?? [];
     if (members.some((node) => failed.includes(node) || !peers.isReachable(node))) this.giveUp(from);
   }
