@@ -126,7 +126,7 @@ function awaitedBeforeActivation(
 function orderUnknownDependent(
   context: Context,
   { then }: Dependency,
-  { state: { slot, copies } }: SlotPlan,
+  { state: { slot, copies, unprobedOn } }: SlotPlan,
   seenFrom: (node: string) => PrerequisiteState,
 ): void {
   const exposed = (node: string): readonly SlotStep[] => {
@@ -135,9 +135,14 @@ function orderUnknownDependent(
   };
   for (const probe of probesOf(context, [slot]))
     if (probe.slot === slot) context.waits.add('dependency', [probe], exposed(probe.node));
-  for (const copy of copies) {
-    const changes = copy.reach === 'joining' && hasRole(copy, then) ? exposed(copy.node) : [];
-    if (changes.length > 0) context.waits.add('dependency', [context.awaitedProbe(slot, copy.node)], changes);
+  const unattended = [
+    ...copies.filter((copy) => copy.reach === 'joining' && hasRole(copy, then)).map(({ node }) => node),
+    // After a restart of all managers, it is only known that the dependent was started there.
+    ...unprobedOn.filter((node) => isListed(context.model.suspected, slot, node)),
+  ];
+  for (const node of unattended) {
+    const changes = exposed(node);
+    if (changes.length > 0) context.waits.add('dependency', [context.awaitedProbe(slot, node)], changes);
   }
 }
 

@@ -455,3 +455,31 @@ describe('serialized live migrations', () => {
     expect(edgesOf({ inFlight: [begun] })).toContain('b_migrate_from_0@n2 < a_migrate_to_0@n1');
   });
 });
+
+describe('a prerequisite whose dependent may be on a node without a manager', () => {
+  const stop = { resources: [dummy('db', STOPPED), dummy('web')], orders: [order('db', 'web')] };
+  const active = [runningOn('n1', 'db')];
+  const suspected = [{ resource: 'web', node: 'n2' }];
+
+  /** Returns the actions that the stop of the prerequisite waits for. */
+  function awaitedIn(model: ClusterModel): readonly string[] {
+    const { actions, edges } = schedule(model).graph;
+    const { id } = actions.find(({ kind, recordedAs }) => kind === 'stop' && recordedAs === 'db') ?? expect.fail();
+    return actions
+      .filter((action) => edges.some(({ first, then }) => first === action.id && then === id))
+      .map(({ kind, recordedAs, node }) => `${kind} ${recordedAs} ${node}`);
+  }
+
+  it('stops after the probe there if the dependent is known to run', () => {
+    const model = modelOf({ ...stop, active: [...active, runningOn('n2', 'web')], joining: 'n2' });
+    expect(awaitedIn(model)).toContain('probe web n2');
+  });
+
+  it('stops after the probe there if the dependent was started and its history is gone', () => {
+    expect(awaitedIn({ ...modelOf({ ...stop, active, joining: 'n2' }), suspected })).toContain('probe web n2');
+  });
+
+  it('stops at once if the dependent was never started there', () => {
+    expect(awaitedIn(modelOf({ ...stop, active, joining: 'n2' }))).toEqual([]);
+  });
+});
