@@ -25,7 +25,7 @@ function write(name: string, text: string): void {
 /** Writes the declarations of the entry and of the modules that they import. */
 function writeTypes(): void {
   const options =
-    '--ignoreConfig --noCheck --declaration --emitDeclarationOnly --module nodenext --target es2024 --lib es2024 --rootDir .';
+    '--ignoreConfig --noCheck --declaration --emitDeclarationOnly --module nodenext --target es2026 --lib es2026 --rootDir .';
   const words = [...options.split(' '), '--outDir', emitted, `${ENTRY}.ts`, `${IDENTIFIERS}.ts`];
   execFileSync(join(REPOSITORY, 'node_modules/.bin/tsc'), words, { cwd: PACKAGES, stdio: 'inherit' });
   const modules = new Set([ENTRY]);
@@ -49,7 +49,7 @@ await build({
   bundle: true,
   platform: 'node',
   format: 'esm',
-  target: 'node22',
+  target: 'node26',
   logLevel: 'warning',
 });
 writeTypes();
@@ -61,7 +61,7 @@ const manifest = {
   license,
   private: true,
   type: 'module',
-  engines: { node: '>=22' },
+  engines: { node: '>=26' },
   exports: './index.js',
 };
 write('package.json', `${JSON.stringify(manifest, null, 2)}\n`);

@@ -14,7 +14,7 @@ import { architectureOf, DESCRIPTION_FILE, librariesIn, type Runtime } from './r
 
 const TESTED = process.versions.node;
 /** The oldest release on which the tests have passed. `@types/node` is no newer, so that the compiler rejects later APIs. */
-const OLDEST = '24.16.0';
+const OLDEST = '26.10.0';
 const isOlder = (version: string, than: string): boolean => version.localeCompare(than, 'en', { numeric: true }) < 0;
 const majorOf = (version: string): number => Number.parseInt(version, 10);
 

@@ -41,7 +41,7 @@ export async function startEngine(directory: string, isKept = false): Promise<()
     daemon.once('error', (error) => resolve(error.message));
     daemon.once('exit', (status) => resolve(`it exited with status ${status}`));
   });
-  for (const startedMs = performance.now(); !docker('info'); ) {
+  for (const startedMs = performance.now(); !docker('info');) {
     const reason = await Promise.race([ended, pause(POLL_MS, null)]);
     if (reason !== null || performance.now() - startedMs > START_DEADLINE_MS)
       throw new Error(

@@ -114,7 +114,7 @@ export class SystemdHost {
     const [program = '', ...words] = [...enter(), 'sh', script, this.name, disk, shared, REPOSITORY, base];
     // Capture the host's console output, which has the errors from before journald starts.
     const screen = openSync(join(shared, `${this.name}.screen`), 'a');
-    for (let isReboot = true; isReboot; ) {
+    for (let isReboot = true; isReboot;) {
       const boot = spawn(program, words, { stdio: ['ignore', screen, screen] });
       this.#boot = boot;
       const ended = new Promise<boolean>((resolve) =>
@@ -134,7 +134,7 @@ export class SystemdHost {
    */
   #processes(): readonly ProcessName[] {
     const found: ProcessName[] = [];
-    for (let next = nameOfProcess(this.#boot?.pid ?? -1); next && found.length < DEPTH; ) {
+    for (let next = nameOfProcess(this.#boot?.pid ?? -1); next && found.length < DEPTH;) {
       found.unshift(next);
       next = childrenOf(next.pid)[0] ?? null;
     }

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Follows "Try it" in the README as a newcomer would: installs npm and git on a small Debian, and runs the README's two commands in a
+# Follows "Try it" in the README as a newcomer would: installs its packages on a small Debian, and runs the README's two commands in a
 # fresh clone of HEAD. Exits with 0 if they pass, with 3 without root or mmdebstrap, and otherwise with another status.
 #
 #   fresh-clone.sh RELEASE [COMMAND]
@@ -39,7 +39,7 @@ cp /etc/ssl/certs/ca-certificates.crt "$root$authorities"
   echo "export npm_config_registry='$(npm config get registry)'"
   echo 'set -x'
   echo 'apt-get update -qq'
-  echo 'DEBIAN_FRONTEND=noninteractive apt-get install -qq npm git >/dev/null'
+  echo 'DEBIAN_FRONTEND=noninteractive apt-get install -qq npm git libatomic1 >/dev/null'
   echo 'cd /root/nyx'
   echo "${2:-$commands}"
 } >"$root/root/newcomer.sh"

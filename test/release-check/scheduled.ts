@@ -124,7 +124,7 @@ const DELIVERY: readonly Check[] = [
   check('release', 'the release command, the packaging or the major version of Node.js', [
     {
       ...step('repository', 20, 'pnpm e2e release'),
-      packages: ['aptly', 'gnupg', 'libstdc++6-arm64-cross', 'qemu-user'],
+      packages: ['aptly', 'gnupg', 'libatomic1-arm64-cross', 'libstdc++6-arm64-cross', 'qemu-user'],
     },
     suite(step('conda-node', 8, 'test/release-check/on-conda-node.sh --mode quick')),
   ]),

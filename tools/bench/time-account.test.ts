@@ -1,5 +1,5 @@
 import type { JournalEntry } from '@nyx/contract';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { accountOf, NOT_EXPLAINED, outageTimesOf } from './time-account.ts';
 

@@ -58,6 +58,7 @@ export async function instrument(files: readonly (SourceFile & { readonly text: 
     const result = await new Instrumenter(SILENT_LOG).instrument([{ name: path, content: text, mutate: true }], {
       excludedMutations: EXCLUDED_MUTATORS,
       noHeader: true,
+      legacyDecorators: false,
       ignorers: [],
       plugins: null,
     });

@@ -1,3 +1,3 @@
 # A workspace of its own, so that only `pnpm site` installs the generator.
 packages: []
-nodeVersion: 24.24.0
+nodeVersion: 26.15.1

@@ -209,8 +209,7 @@ export type Implementation =
  * `reason` says what the host lacks.
  */
 export type DeathDetection =
-  | { readonly by: 'kernel event' }
-  | { readonly by: 'monitor interval'; readonly reason: string };
+  { readonly by: 'kernel event' } | { readonly by: 'monitor interval'; readonly reason: string };
 
 /**
  * Runs resource agents on this node.

@@ -4,7 +4,7 @@ import { statSync, writeFileSync } from 'node:fs';
 import { connect as connectHttp2 } from 'node:http2';
 import { connect } from 'node:net';
 import { connect as connectTls } from 'node:tls';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createApiClient, parseInvitation } from '../src/client/index.ts';
 import { formatInvitation } from '../src/http/invitation.ts';

@@ -85,7 +85,7 @@ describe('a session', () => {
       })(),
     ).rejects.toMatchObject({ code: 'NYX_API_UNREACHABLE' });
     fixture.service.append('settled', 'After.');
-    for (let message = ''; message !== 'After.'; ) {
+    for (let message = ''; message !== 'After.';) {
       const { value } = (await other?.next()) ?? {};
       message = value?.type === 'entry' ? value.entry.message : '';
     }

@@ -1,7 +1,7 @@
 /** Generates random configurations that cover every setting, including boundary values. */
 import { nodeId, nodeName, resourceId } from '@nyx/foundation';
 import { type Condition, conditionText, readCondition } from '@nyx/scheduler';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   type AlertConfiguration,
   type AlertRecipient,
@@ -377,7 +377,7 @@ const withoutWitness: fc.Arbitrary<ClusterConfiguration> = skeleton.chain((shape
   const { names, numbers, links, ids } = shape;
   const [firstDevice = 'a', secondDevice = 'b', ...rest] = ids;
   const chunks: Chunk[] = [];
-  for (let used = 0; used < rest.length; ) {
+  for (let used = 0; used < rest.length;) {
     const size = shape.groupSizes[chunks.length] ?? 1;
     const [id, ...members] = rest.slice(used, used + size);
     if (id !== undefined) chunks.push({ ids: [id, ...members], kind: shape.kinds[chunks.length] ?? 'single' });

@@ -1,5 +1,5 @@
 /** The JSON Schema for editors must accept every configuration that Nyx accepts. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Compile } from 'typebox/compile';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';

@@ -1,7 +1,7 @@
 /** Property-based tests for parsing and writing configurations. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { agentsNamed, placedPrimitives, readConfiguration, settingsOfNode } from '../src/index.ts';
 import { arbitraryConfiguration } from './arbitrary-configuration.ts';

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { constraintWords, editableEntries } from '@nyx/config/editing';
 import type { AgentManual } from '@nyx/contract';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { nyxctlFixture } from '../../cli/test/nyxctl-fixture.ts';
 import { constraintForm } from '../src/forms/constraint-form.ts';

@@ -1,6 +1,6 @@
 /** Tests the layout of timelines. */
 import type { IncidentPhase } from '@nyx/contract';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { timelineOf } from '../src/model/timeline.ts';
 

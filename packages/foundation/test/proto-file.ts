@@ -3,7 +3,7 @@
  * file) must produce the same bytes, and the table must decode those bytes back to the value.
  */
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import protobuf from 'protobufjs';
 import { expect } from 'vitest';
 import type { Message } from '../src/protobuf/index.ts';

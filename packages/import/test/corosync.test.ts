@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { checkDocument, editDocument } from '@nyx/config';
 import { checkTiming, TIMING_PROFILES } from '@nyx/membership';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { importCluster, importObstacles } from '../src/index.ts';
 import { ban, filesOf, imported, NOW_MS, type OldCluster, pairs, primitive } from './old-cluster.ts';

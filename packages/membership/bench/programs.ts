@@ -28,7 +28,7 @@ export function buildPrograms(directory: string): Programs {
     bundle: true,
     platform: 'node',
     format: 'esm',
-    target: 'node24',
+    target: 'node26',
     // The bundled sources import `createRequire` too.
     banner: {
       js: "import { createRequire as makeRequire } from 'node:module'; const require = makeRequire(import.meta.url);",

@@ -31,7 +31,7 @@ async function startPair(changes: Partial<RingOptions> = {}) {
   /** Resolves once both nodes have a message of `bytes` bytes from the first. */
   const send = async (bytes: number): Promise<void> => {
     await group.multicast(new Uint8Array(bytes), 'safe');
-    for (let next = await events.next(); next.value.type !== 'message'; ) next = await events.next();
+    for (let next = await events.next(); next.value.type !== 'message';) next = await events.next();
   };
   return { first, second, send };
 }

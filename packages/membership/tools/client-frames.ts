@@ -214,7 +214,7 @@ const conversation: Fault = async (hostile, frames, chance) => {
   const pieces = Array.from({ length: 1 + chance.below(300) }, () => frames.next(faultyOneIn));
   if (!chance.isOneIn(4)) pieces.unshift(...joins);
   const bytes = Buffer.concat(pieces);
-  for (let at = 0; at < bytes.length && hostile.socket.writable; ) {
+  for (let at = 0; at < bytes.length && hostile.socket.writable;) {
     const length = chance.isOneIn(3) ? 1 + chance.below(8) : 1 + chance.below(8192);
     await hostile.write(bytes.subarray(at, at + length));
     at += length;

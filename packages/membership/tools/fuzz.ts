@@ -117,7 +117,7 @@ class World {
   }
 
   run(durationMs: number): void {
-    for (const endMs = this.nowMs + durationMs; this.nowMs < endMs; ) {
+    for (const endMs = this.nowMs + durationMs; this.nowMs < endMs;) {
       this.nowMs += 1;
       const arrived = this.#flying.filter((each) => each.atMs <= this.nowMs);
       this.#flying = this.#flying.filter((each) => each.atMs > this.nowMs);

@@ -6,7 +6,7 @@
  * Set NYX_PLANS=N to use N generated clusters and every conformance case instead of a sample.
  */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type ClusterModel, inject, readCib, schedule } from '../src/index.ts';
 import { settingsIn } from '../src/settings/meta-attributes.ts';
@@ -106,7 +106,7 @@ describe('starting resources after a node is lost', () => {
     const start = graph.actions.find(({ id }) => id === 'res_filesystem_start_0@nyx-secondary');
     if (!start) return false;
     const before = new Set<string>([start.id]);
-    for (let size = 0; size < before.size; ) {
+    for (let size = 0; size < before.size;) {
       size = before.size;
       for (const { first, then } of graph.edges) if (before.has(then)) before.add(first);
     }

@@ -1,5 +1,5 @@
 /** Tests the order of the versions of a secret against a model that remembers which changes each node has heard of. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { mergeVersions, nextVersion, noVersion } from '../src/core/secret-versions.ts';
 

@@ -1,4 +1,6 @@
 /** The client and the proof against servers that misbehave. Real servers are in `test/namespaces/witness/witness-stores.test.ts`. */
+// @peculiar/x509 does not load without this polyfill.
+import 'reflect-metadata';
 import { KeyObject, webcrypto, X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';

@@ -10,7 +10,9 @@ const reason = skipReasonForPackage();
 if (reason !== null) process.stderr.write(`the checks of the package are skipped: ${reason}\n`);
 
 /** Packages that have the same name in Debian and Ubuntu. */
-const COMMON = 'iproute2 ipmitool iputils-ping kmod libc6 libgcc-s1 libstdc++6 procps psmisc systemd'.split(' ');
+const COMMON = 'iproute2 ipmitool iputils-ping kmod libatomic1 libc6 libgcc-s1 libstdc++6 procps psmisc systemd'.split(
+  ' ',
+);
 
 /** Returns the agent packages that apt installs with Nyx from an archive that has the given ones. */
 async function resolveAmong(agentPackages: readonly string[]): Promise<readonly string[]> {

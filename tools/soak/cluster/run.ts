@@ -118,7 +118,7 @@ async function soak(cluster: SoakedCluster, record: RunRecord): Promise<void> {
   let active = await cluster.recover();
   // Drawing without replacement gives every kind of step its turn, even in a short run.
   const deck: Step[] = [];
-  for (let serial = 1; elapsedMs() < durationMs; ) {
+  for (let serial = 1; elapsedMs() < durationMs;) {
     if (deck.length === 0) deck.push(...selected);
     const [step] = deck.splice(random.below(deck.length), 1) as [Step];
     const isSparing = values.only === '' && elapsedMs() > SPARING_FROM * durationMs;

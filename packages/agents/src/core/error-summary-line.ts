@@ -36,7 +36,7 @@ const PREFIX = new RegExp(
 );
 
 function withoutPrefixes(line: string): string {
-  for (let text = line; ; ) {
+  for (let text = line; ;) {
     const shorter = text.replace(PREFIX, '');
     if (shorter === text || shorter === '') return text;
     text = shorter;

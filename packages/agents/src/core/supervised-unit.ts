@@ -49,9 +49,7 @@ export function ownerOf(
 }
 
 type RestartStep =
-  | { readonly type: 'start' }
-  | { readonly type: 'wait' }
-  | { readonly type: 'declined'; readonly reason: string };
+  { readonly type: 'start' } | { readonly type: 'wait' } | { readonly type: 'declined'; readonly reason: string };
 
 /** Decides what follows the exit of the unit's main process. `wasTerminated`: the ring has asked it to exit. */
 export function restartStep(

@@ -161,7 +161,7 @@ class CapturedStream {
     while (this.#socket.readableLength > 0) this.#socket.read();
     const buffer = Buffer.allocUnsafe(READ_BYTES);
     try {
-      for (let drained = 0; drained < DRAIN_BYTES_MAX; ) {
+      for (let drained = 0; drained < DRAIN_BYTES_MAX;) {
         const byteCount = readSync(this.#fd, buffer);
         if (byteCount === 0) break;
         this.#add(buffer.subarray(0, byteCount));

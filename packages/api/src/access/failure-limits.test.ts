@@ -1,5 +1,5 @@
 /** Tests the rate limit for wrong tokens: when it starts, when it ends, and that its memory is bounded. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { FailureLimit, PasswordLimit } from './failure-limits.ts';
 

@@ -82,8 +82,7 @@ export interface Wait {
 
 /** An item of the event log stream. `missed` means that entries before `oldest` have already been discarded. */
 export type FollowedEvent =
-  | { readonly type: 'entry'; readonly entry: JournalEntry }
-  | { readonly type: 'missed'; readonly oldest: number };
+  { readonly type: 'entry'; readonly entry: JournalEntry } | { readonly type: 'missed'; readonly oldest: number };
 
 export interface ApiClient {
   status(): Promise<StatusView>;

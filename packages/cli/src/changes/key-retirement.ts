@@ -44,7 +44,7 @@ export function hasRetiredKey(): boolean {
 export async function retireKeys(context: CommandContext, timeoutMs: number): Promise<boolean> {
   if (!hasRetiredKey()) return false;
   // A node that has just started may not take part yet, and hosts that are restored together rotate at the same time.
-  for (const startMs = performance.now(); hasRetiredKey(); ) {
+  for (const startMs = performance.now(); hasRetiredKey();) {
     try {
       await context.api().rotateKey();
       break;

@@ -93,7 +93,7 @@ export async function untilStatus(
   onUnreachable?: () => Promise<void>,
 ): Promise<StatusView> {
   let last: StatusView | null = null;
-  for (const startMs = performance.now(); performance.now() - startMs < timeoutMs; ) {
+  for (const startMs = performance.now(); performance.now() - startMs < timeoutMs;) {
     try {
       last = await context.promptApi().status();
       if (isReached(last)) return last;

@@ -1,7 +1,7 @@
 /** Tests line wrapping and the formatting of lists. */
 import { stripVTControlCharacters } from 'node:util';
 import { listed, marked, withoutCommandMarks } from '@nyx/foundation';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { stylesFor } from '../terminal/terminal.ts';
 import { foldMessage, hangingText, wrapText } from './text.ts';

@@ -1,5 +1,5 @@
 /** An edit changes the requested entry and no other character. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type DocumentEdit, editDocument, readValue } from './edit-document.ts';
 
@@ -92,8 +92,9 @@ describe('an edit', () => {
     const parts = <Part>(part: fc.Arbitrary<Part>) => fc.dictionary(key, part, { minKeys: 1 });
     const content = parts(parts(fc.oneof(fc.nat(9), parts(fc.nat(9)))));
     const path = fc.array(key, { minLength: 1, maxLength: 3 });
+    const styles = fc.iterator(fc.boolean(), { minLength: Number.POSITIVE_INFINITY });
     fc.assert(
-      fc.property(content, fc.infiniteStream(fc.boolean()), path, fc.boolean(), (value, isFlow, keys, removes) => {
+      fc.property(content, styles, path, fc.boolean(), (value, isFlow, keys, removes) => {
         const document = written({ ...value, last: 1 }, () => isFlow.next().value ?? false, '');
         const edit: DocumentEdit = removes
           ? { type: 'remove', path: keys }

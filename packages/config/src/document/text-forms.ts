@@ -192,9 +192,7 @@ export function instancesNamed(text: string): { readonly resource: string; reado
 
 /** A stage of an order constraint as written: one step, a list of unordered steps, or alternatives under `any`. */
 type WrittenStage =
-  | string
-  | readonly (string | undefined)[]
-  | { readonly any?: readonly (string | undefined)[] | undefined };
+  string | readonly (string | undefined)[] | { readonly any?: readonly (string | undefined)[] | undefined };
 
 /** Normalizes the stages of an order constraint. Steps that could not be parsed are left out. */
 export const stagesOf = (

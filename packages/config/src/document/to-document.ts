@@ -44,11 +44,7 @@ import { witnessSections } from '../schema/witness.ts';
 
 /** A YAML value: a mapping, list, string, number or boolean. */
 export type DocumentPart =
-  | string
-  | number
-  | boolean
-  | readonly DocumentPart[]
-  | { readonly [key: string]: DocumentPart };
+  string | number | boolean | readonly DocumentPart[] | { readonly [key: string]: DocumentPart };
 type DocumentMapping = { readonly [key: string]: DocumentPart };
 
 /** The keys that the schema allows in any variant of a mapping. */

@@ -40,7 +40,7 @@ const withDescendants = (element: XmlElementText): readonly XmlElementText[] => 
 
 function stepsOf(path: string): readonly Step[] | null {
   const steps: Step[] = [];
-  for (let rest = path; rest !== ''; ) {
+  for (let rest = path; rest !== '';) {
     const match = STEP.exec(rest);
     if (!match) return null;
     const [all, axis = '', name = '', written = ''] = match;

@@ -104,7 +104,7 @@ async function readCall(socket: Socket): Promise<ProgramCall | { readonly proble
 
 function callIn(bytes: Buffer): ProgramCall | { readonly problem: string } {
   const texts: string[] = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const length = bytes.length - at < 4 ? Number.POSITIVE_INFINITY : bytes.readUInt32BE(at);
     if (at + 4 + length > bytes.length) return { problem: 'a string extends beyond the end of the request' };
     texts.push(bytes.toString('utf8', at + 4, at + 4 + length));

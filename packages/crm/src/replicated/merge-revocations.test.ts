@@ -1,6 +1,6 @@
 /** Merges three histories in every order. `packages/simulator/test/managed/revocations.test.ts` has whole clusters. */
 import { hash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Agreed } from './agreement/primary-component.ts';
 import { type AccessCommand, accessAfter } from './apply/commands/users.ts';

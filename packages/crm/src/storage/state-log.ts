@@ -194,7 +194,7 @@ function readRecords(bytes: Buffer): {
   let end = HEADER_BYTES;
   let damagedBytes = 0;
   let lastState = { count: 0, end };
-  for (let at = end; at < bytes.length; ) {
+  for (let at = end; at < bytes.length;) {
     const found = readRecord(bytes, at);
     if (found) {
       bodies.push(found.body);

@@ -56,7 +56,7 @@ describe('a command called by an agent', () => {
       socket.end(nonsense);
       const answer = await new Promise((resolve) => {
         const received: Buffer[] = [];
-        socket.on('data', (chunk) => received.push(chunk));
+        socket.on('data', (chunk: Buffer) => received.push(chunk));
         socket.on('error', () => {});
         socket.on('close', () => resolve(Buffer.concat(received).length));
       });

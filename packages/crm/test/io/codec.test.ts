@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { expectAsInFile } from '../../../foundation/test/proto-file.ts';
 import { decodeMessage, encodeManagerMessage, ManagerFrame, MESSAGE_FORMAT } from '../../src/io/codec.ts';

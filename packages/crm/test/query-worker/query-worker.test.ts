@@ -1,6 +1,6 @@
 /** The query worker: an exceeded limit fails only that query, and callers are served fairly. */
 import { once } from 'node:events';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, describe, expect, it } from 'vitest';
 import {
   QueryWorker,

@@ -1,5 +1,5 @@
 /** Which of two nodes goes first, and that their turns never overlap, whatever each of them knows. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { firstAttempt } from '../../src/dc/fencing/delay.ts';
 import { isGivingUp, servingWeights } from '../../src/dc/fencing/ranking.ts';
@@ -133,7 +133,7 @@ function periodsOf({ name, id, peer, watch, situation }: ReturnType<typeof views
       for (const givesUp of [false, true]) {
         const known = { agreedHolder: each.agreedIn(view.state), together: each.basisIn(view.state), ownImpairment };
         const { turns } = firstAttempt({ ...view, ...known, isGivingUp: () => givesUp }, peer, 0);
-        for (let atMs = 0; turns && atMs < 5 * turns.roundMs; ) {
+        for (let atMs = 0; turns && atMs < 5 * turns.roundMs;) {
           const fromMs = nextAttemptMs(turns, atMs);
           atMs = windowEndMs(turns, fromMs);
           periods.push({ fromMs, untilMs: atMs + OFF_MS[peer], givesUp });

@@ -5,8 +5,7 @@ import { errorMessage } from '@nyx/foundation';
  * which explains what will not work.
  */
 export type Availability<Port> =
-  | { readonly isAvailable: true; readonly port: Port }
-  | { readonly isAvailable: false; readonly reason: string };
+  { readonly isAvailable: true; readonly port: Port } | { readonly isAvailable: false; readonly reason: string };
 
 export const available = <Port>(port: Port): Availability<Port> => ({ isAvailable: true, port });
 

@@ -31,7 +31,7 @@ export class ConflictWatch {
 
   /** Checks until the process exits, and calls `listener` with all conflicts whenever they change. */
   async run(watched: () => WatchedAddresses, listener: (conflicts: readonly AddressConflict[]) => void): Promise<void> {
-    for (let reported: readonly AddressConflict[] = []; ; ) {
+    for (let reported: readonly AddressConflict[] = []; ;) {
       await pause(CHECK_INTERVAL_MS, null, { ref: false });
       const found: AddressConflict[] = [];
       try {

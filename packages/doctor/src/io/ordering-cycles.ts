@@ -12,7 +12,7 @@ async function orderedAfter(units: readonly string[]): Promise<readonly string[]
 
 async function precedesNyx(unit: string): Promise<boolean> {
   const seen = new Set([unit]);
-  for (let next = [unit]; next.length > 0 && !seen.has(NYX_UNIT); ) {
+  for (let next = [unit]; next.length > 0 && !seen.has(NYX_UNIT);) {
     next = (await orderedAfter(next)).filter((name) => !seen.has(name));
     for (const name of next) seen.add(name);
   }

@@ -1,5 +1,5 @@
 /** Tests which client is evicted when all slots are taken. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { clientNetworkOf } from './client-network.ts';
 import { ConnectionSlots } from './connection-slots.ts';

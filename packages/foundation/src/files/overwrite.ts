@@ -7,7 +7,7 @@ export async function overwrite(
   { bytes, atByte }: { readonly bytes: Uint8Array; readonly atByte: number },
 ): Promise<void> {
   // A nearly full disk returns a short write, and reports the error only on the next write.
-  for (let done = 0; done < bytes.length; ) {
+  for (let done = 0; done < bytes.length;) {
     const { bytesWritten } = await file.write(bytes, done, bytes.length - done, atByte + done);
     if (bytesWritten === 0) throw new Error(`only ${done} of ${bytes.length} bytes could be written`);
     done += bytesWritten;

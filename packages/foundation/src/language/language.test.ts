@@ -1,5 +1,5 @@
 import { getSystemErrorMap } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, expect, test } from 'vitest';
 import { NyxError } from '../errors/nyx-error.ts';
 import { capitalized, joinSentences, withoutPeriod, withPeriod } from '../listed.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { bool, bytes, list, message, oneOf, string, uint32, uint64 } from './index.ts';
 

@@ -110,7 +110,7 @@ class RingConnection implements RingClient {
     // Avoid an unhandled rejection if the caller never awaits this promise.
     this.welcomed.catch(() => {});
     socket.on('connect', () => socket.write(encodePreamble(CLIENT_FORMAT, CLIENT_FORMAT)));
-    socket.on('data', (chunk) => this.#onData(chunk));
+    socket.on('data', (chunk: Buffer) => this.#onData(chunk));
     socket.on('error', (error: NodeJS.ErrnoException) => this.#end(this.#describe(error)));
     socket.on('close', () => {
       const reason = this.#ended ?? this.#refusal ?? this.#lost('the ring process closed the connection');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { FRAME_BYTES_MAX, FrameReader, LENGTH_BYTES, writeLength } from './frame-stream.ts';
 

@@ -1,5 +1,5 @@
 /** Tests that the fast path for payload messages agrees with the general codec. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decodeEntry, EntryDecoder, encodeEntry } from './groups/entries.ts';
 import { PayloadEncoding } from './payload-encoding.ts';

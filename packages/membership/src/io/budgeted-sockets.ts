@@ -167,18 +167,12 @@ function bindSocket(
   const udp = createSocket({
     type: `udp${family}`,
     reusePort,
-    // Bypass the resolver. The addresses are numeric, and Node.js would delay every datagram by one tick. This also makes
-    // `bind` and `connect` synchronous; `bindSync` and `connectSync` are missing from the oldest supported Node.js.
+    // Bypass the resolver. The addresses are numeric, and Node.js would delay every datagram by one tick.
     lookup: (hostname, _options, callback) => callback(null, hostname, family),
   });
   try {
-    // The socket has no `error` listener yet, so a failure throws.
-    udp.bind({ address, port, exclusive: true });
-    if (peerAddress !== undefined) {
-      // A failure reaches only the callback, a tick later. `remoteAddress` throws at once.
-      udp.connect(peerPort, peerAddress, () => {});
-      udp.remoteAddress();
-    }
+    udp.bindSync({ address, port });
+    if (peerAddress !== undefined) udp.connectSync(peerPort, peerAddress);
     return udp;
   } catch (error) {
     udp.close();

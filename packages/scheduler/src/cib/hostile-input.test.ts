@@ -3,7 +3,7 @@
  * crash.
  */
 import { isNyxError } from '@nyx/foundation';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { syntheticCib } from '../../tools/bench/synthetic-cluster.ts';
 import { schedule } from '../schedule.ts';

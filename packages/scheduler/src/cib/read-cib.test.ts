@@ -1,7 +1,7 @@
 /** Tests the CIB reader. Corrupt and hostile documents must produce an error that gives the location, never a crash. */
 
 import { isNyxError } from '@nyx/foundation';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { lackingSetting } from '../../tools/outcomes/lacking-settings.ts';
 import { schedule } from '../schedule.ts';

@@ -102,16 +102,7 @@ export interface TransitionGraph {
 }
 
 export type SummaryVerb =
-  | 'Start'
-  | 'Stop'
-  | 'Move'
-  | 'Migrate'
-  | 'Restart'
-  | 'Recover'
-  | 'Promote'
-  | 'Demote'
-  | 'Re-promote'
-  | 'Fence';
+  'Start' | 'Stop' | 'Move' | 'Migrate' | 'Restart' | 'Recover' | 'Promote' | 'Demote' | 'Re-promote' | 'Fence';
 
 /** One line of the transition summary. */
 export interface SummaryEntry {

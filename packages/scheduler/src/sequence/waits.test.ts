@@ -1,5 +1,5 @@
 /** Tests how cycles among the waits are broken, and that the number of waits stays linear. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { dummy, runningOn, twoNodes } from '../../test/models.ts';
 import type { OrderConstraint } from '../model/constraint.ts';

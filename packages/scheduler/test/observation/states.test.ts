@@ -1,5 +1,5 @@
 /** Tests the tables that lead from the results on one node to a state and its recovery. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { hasSurelyStopped, resourceActivity } from '../../src/index.ts';
 import { modelOf, observed, records, type Situation, stateOnA } from './histories.ts';

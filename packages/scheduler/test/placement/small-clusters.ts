@@ -47,7 +47,7 @@ export function smallCluster(seed: number): SmallCluster {
     cpu: draw.between(1, 5),
   }));
   const resources: (readonly Thing[])[] = [];
-  for (let free = draw.between(3, SLOTS_MAX); free > 0; ) {
+  for (let free = draw.between(3, SLOTS_MAX); free > 0;) {
     const things = resourceOf(draw, `r${resources.length}`, nodes.length);
     const slots = things.reduce((sum, { copies }) => sum + copies, 0);
     if (slots > free) continue;

@@ -1,5 +1,5 @@
 /** Tests failure expiry: which failures count at a given time, and when the scheduler must run again to expire them. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type ClusterModel, type OperationRecord, type Schedule, schedule } from '../../src/index.ts';
 import { dummy, member, twoNodes } from '../models.ts';

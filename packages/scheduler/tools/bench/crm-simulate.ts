@@ -44,7 +44,7 @@ const median = (values: readonly number[]): number | null =>
 
 function measure(words: readonly string[], limitMs: number): number | null {
   const took: number[] = [];
-  for (let total = 0; took.length < RUNS_MAX && total < MEASURED_MS; ) {
+  for (let total = 0; took.length < RUNS_MAX && total < MEASURED_MS;) {
     const ms = timed(words, limitMs);
     if (ms === null) return null;
     took.push(ms);

@@ -36,7 +36,7 @@ const median = (values: readonly number[]): number =>
 const first = timed(file);
 const rssMiB = process.resourceUsage().maxRSS / 1024;
 const warm: number[] = [];
-for (let total = 0; warm.length < RUNS_MIN || (total < MEASURED_MS && warm.length < RUNS_MAX); ) {
+for (let total = 0; warm.length < RUNS_MIN || (total < MEASURED_MS && warm.length < RUNS_MAX);) {
   const { ms } = timed(file);
   warm.push(ms);
   total += ms;

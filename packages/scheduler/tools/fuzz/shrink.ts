@@ -18,10 +18,10 @@ export async function shrink(root: Element, holds: (root: Element, cib: string) 
     best = candidate;
     return true;
   };
-  for (let again = true; again && attempts < ATTEMPTS_MAX; ) {
+  for (let again = true; again && attempts < ATTEMPTS_MAX;) {
     again = false;
     for (let size = Math.max(1, paths(best).length >> 1); size >= 1 && attempts < ATTEMPTS_MAX; size >>= 1) {
-      for (let start = 0; start < paths(best).length && attempts < ATTEMPTS_MAX; ) {
+      for (let start = 0; start < paths(best).length && attempts < ATTEMPTS_MAX;) {
         const candidate = without(best, paths(best).slice(start, start + size));
         if (await accept(candidate)) again = true;
         else start += size;

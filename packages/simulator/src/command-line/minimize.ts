@@ -16,7 +16,7 @@ export interface Minimized {
 export function minimize(kind: WorldKind, failing: WorldResult, scenario: string | null): Minimized {
   let best: Minimized = { result: failing, faults: failing.faults, skipped: new Set() };
   let runs = 0;
-  for (let size = Math.ceil(best.faults.length / 2); size >= 1 && runs < RUNS_MAX; ) {
+  for (let size = Math.ceil(best.faults.length / 2); size >= 1 && runs < RUNS_MAX;) {
     const shorter = shortenOnce(kind, best, size, failing, scenario, () => ++runs <= RUNS_MAX);
     if (shorter !== null) best = shorter;
     else if (size === 1) break;

@@ -58,7 +58,7 @@ export class EventQueue {
   }
 
   #rise(from: number): void {
-    for (let index = from; index > 0; ) {
+    for (let index = from; index > 0;) {
       const parent = (index - 1) >> 1;
       if (!this.#precedes(index, parent)) return;
       this.#swap(index, parent);
@@ -67,7 +67,7 @@ export class EventQueue {
   }
 
   #sink(from: number): void {
-    for (let index = from; ; ) {
+    for (let index = from; ;) {
       let least = index;
       for (const child of [2 * index + 1, 2 * index + 2]) {
         if (child < this.#heap.length && this.#precedes(child, least)) least = child;

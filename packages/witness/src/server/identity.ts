@@ -1,4 +1,6 @@
 /** The witness server's key and self-signed certificate. Nodes pin the fingerprint, so it is never renewed. */
+// @peculiar/x509 does not load without this polyfill.
+import 'reflect-metadata';
 import { createHash, KeyObject, webcrypto, X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';

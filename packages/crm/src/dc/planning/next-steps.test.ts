@@ -1,5 +1,5 @@
 import type { GraphAction, Schedule } from '@nyx/scheduler';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readyActions } from './next-steps.ts';
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, test } from 'vitest';
 import { component, LIVE, NODES, summary } from '../../../test/core/summaries.ts';
 import type { ComponentRecord, Summary } from '../messages/messages.ts';

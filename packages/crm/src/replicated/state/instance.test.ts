@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { INSTANCE_STATES, type InstanceEvent, instanceMachine, nextState } from '../machines/instance-machine.ts';
 import { emptyState } from './cluster-state.ts';

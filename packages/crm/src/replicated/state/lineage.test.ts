@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { LineageEntry } from '../messages/messages.ts';
 import { emptyState, type Proposal } from './cluster-state.ts';

@@ -1,6 +1,6 @@
 /** Tests the codec for ordered entries: round trips, and robustness against arbitrary input. */
 import { incarnation, nodeId } from '@nyx/foundation';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decodeEntry, type Entry, encodeEntry } from './entries.ts';
 

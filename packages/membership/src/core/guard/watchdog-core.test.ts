@@ -74,7 +74,7 @@ describe('the watchdog', () => {
     core.step({ type: 'opened', timeoutMs: TIMEOUT_MS, nowMs: 0 });
     const returnsAtMs = TIMEOUT_MS - 100;
     const fedAtMs: number[] = [];
-    for (let nowMs = 0; nowMs < TIMEOUT_MS; ) {
+    for (let nowMs = 0; nowMs < TIMEOUT_MS;) {
       const facts = { ...WELL, peerAnsweredMs: 0, ...(nowMs < returnsAtMs && missing) };
       const { device, againMs } = core.step({ type: 'check', facts, nowMs });
       if (device === 'feed') fedAtMs.push(nowMs);

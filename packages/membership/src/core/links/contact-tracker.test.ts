@@ -1,5 +1,5 @@
 /** Tests that the last contacts of two nodes never differ by more than the lead, whichever datagrams are lost or late. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LinksWorld, seededRandom, type WorldNode } from '../../../test/links-world.ts';
 import { TIMING_PROFILES } from '../../io/timing-profiles.ts';

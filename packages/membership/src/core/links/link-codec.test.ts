@@ -1,5 +1,5 @@
 import { incarnation } from '@nyx/foundation';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeLinkMessage, encodeLinkMessage, FRAGMENTS_MAX, type LinkMessage } from './link-codec.ts';
 

@@ -1,5 +1,5 @@
 /** Tests early reports of silent peers, and immediate suspicion of a peer that a client declares dead. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LinksWorld, seededRandom } from '../../../test/links-world.ts';
 import { TIMING_PROFILES } from '../../io/timing-profiles.ts';

@@ -3,7 +3,7 @@
  * remaining messages.
  */
 import { incarnation, nodeId } from '@nyx/foundation';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { encodeMessage } from '../ring/frame-codec.ts';
 import type { MessageFrame } from '../ring/frames.ts';

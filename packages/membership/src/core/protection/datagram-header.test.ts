@@ -1,5 +1,5 @@
 import { nodeId } from '@nyx/foundation';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeHeader, ENVELOPE_BYTES, encodeHeader, HEADER_BYTES, hexadecimal, nonceOf } from './datagram-header.ts';
 

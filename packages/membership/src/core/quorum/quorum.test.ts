@@ -1,6 +1,6 @@
 /** Tests the quorum rules against a reference that counts votes one by one, and tests invalid option combinations. */
 import { type NodeId, nodeId, nodeName } from '@nyx/foundation';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ClusterNode, QuorumOptions } from '../ring/options.ts';
 import { Quorum, quorumOptionsProblem } from './quorum.ts';

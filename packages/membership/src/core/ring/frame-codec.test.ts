@@ -3,7 +3,7 @@
  * unsafe integers.
  */
 import { incarnation, nodeId } from '@nyx/foundation';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Frame } from '../../protocol/ring.ts';
 import { decodeFrame, encodeFrame, encodeMessage } from './frame-codec.ts';

@@ -117,12 +117,7 @@ export interface ReleaseTokenFrame {
 }
 
 export type RingFrame =
-  | JoinFrame
-  | CommitTokenFrame
-  | TokenFrame
-  | MessageFrame
-  | AnnouncementFrame
-  | ReleaseTokenFrame;
+  JoinFrame | CommitTokenFrame | TokenFrame | MessageFrame | AnnouncementFrame | ReleaseTokenFrame;
 
 /** The highest ring sequence number accepted from a peer. No real cluster can reach it. */
 export const RING_SEQ_MAX = 2 ** 52;

@@ -1,6 +1,6 @@
 /** Unit tests for the components of the membership algorithm. */
 import { type Incarnation, incarnation, type NodeId, nodeId, nodeName } from '@nyx/foundation';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { CommitMember, OldRingHoldings } from './frames.ts';
 import { GatherSets } from './gather-sets.ts';
@@ -10,6 +10,8 @@ import { planRecovery } from './recovery-plan.ts';
 import { RESERVATION_BLOCK, SequenceReservation } from './sequence-reservation.ts';
 
 const ids = (...nodes: readonly number[]): readonly NodeId[] => nodes.map(nodeId);
+
+const sortKeys = fc.iterator(fc.nat(), { minLength: Number.POSITIVE_INFINITY });
 
 describe('gather sets', () => {
   test('reach consensus when all non-failed nodes have sent the same sets', () => {
@@ -296,7 +298,7 @@ describe('peer ledger', () => {
   test('orders incarnations by ring sequence number, regardless of ID and arrival order', () => {
     const starts = fc.uniqueArray(fc.integer({ min: 1, max: 1000 }), { minLength: 2, maxLength: 4 });
     fc.assert(
-      fc.property(starts, fc.infiniteStream(fc.nat()), (incarnations, order) => {
+      fc.property(starts, sortKeys, (incarnations, order) => {
         const ledger = new PeerLedger(nodes);
         ledger.enter([member(1, 10), member(3, 2000)], 1);
         // Give the local ring a very high sequence number, as other nodes can cause. That must not affect which
@@ -304,7 +306,7 @@ describe('peer ledger', () => {
         ledger.enter([member(1, 10)], 5000);
         const met = incarnations.map((started, index) => ({
           said: knowledge(started, 100 * (index + 1), 'lost'),
-          key: order.next().value,
+          key: order.next().value ?? 0,
         }));
         for (const { said } of met.sort((left, right) => left.key - right.key)) {
           if (ledger.isVoidedBy(said)) ledger.learn(said);
@@ -334,12 +336,12 @@ describe('peer ledger', () => {
       state: fc.constantFrom('lost' as const, 'left' as const, 'fenced' as const),
     });
     fc.assert(
-      fc.property(fc.array(announced, { minLength: 1, maxLength: 5 }), fc.infiniteStream(fc.nat()), (all, order) => {
+      fc.property(fc.array(announced, { minLength: 1, maxLength: 5 }), sortKeys, (all, order) => {
         const views = all.map((own) => {
           const ledger = new PeerLedger(nodes);
           ledger.enter([member(1, 10)], 6);
           ledger.learn(own);
-          const shuffled = all.map((each) => ({ each, key: order.next().value })).sort((a, b) => a.key - b.key);
+          const shuffled = all.map((each) => ({ each, key: order.next().value ?? 0 })).sort((a, b) => a.key - b.key);
           ledger.synchronize(shuffled.map(({ each }) => each));
           return JSON.stringify(ledger.absent());
         });

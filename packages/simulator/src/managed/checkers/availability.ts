@@ -340,7 +340,7 @@ export class ServiceIsAvailable implements ManagedChecker {
     const { queue } = cluster;
     let open = this.promises().filter(({ from }) => from === host.name);
     this.restartClock();
-    for (const endMs = queue.nowMs + TAKEOVER_MS; ; ) {
+    for (const endMs = queue.nowMs + TAKEOVER_MS; ;) {
       cluster.cutPower(host, 'injected fault');
       open = open.filter(({ to, members }) => !members.every((placed) => this.#serves(cluster.host(to), placed)));
       if (open[0] === undefined) return;
@@ -359,7 +359,7 @@ export class ServiceIsAvailable implements ManagedChecker {
    * Returns the downtime or the exception, in words.
    */
   observe(runningMs: number, exceptedMs: number): string {
-    for (let ranMs = 0, waitedMs = 0; ; ) {
+    for (let ranMs = 0, waitedMs = 0; ;) {
       this.#step();
       ranMs = this.isRunning ? ranMs + STEP_MS : 0;
       if (this.exception) waitedMs += STEP_MS;

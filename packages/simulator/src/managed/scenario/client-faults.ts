@@ -273,7 +273,7 @@ export class ClientFaults implements ManagedChecker {
   #rest(describeWrong: () => string | null): ManagedHost {
     const { queue } = this.#cluster;
     const endMs = queue.nowMs + RECOVERY_MS;
-    for (let sinceMs = queue.nowMs; ; ) {
+    for (let sinceMs = queue.nowMs; ;) {
       const { unservedMs } = this.#clients;
       this.#wait(LOOK_MS);
       const { server } = this.#clients;

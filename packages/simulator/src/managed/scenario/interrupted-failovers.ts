@@ -136,7 +136,7 @@ export class InterruptedFailovers implements ManagedChecker {
   /** Returns whether the condition came true in time. */
   #run(durationMs: number, isDone = (): boolean => false): boolean {
     const { queue } = this.#cluster;
-    for (const endMs = queue.nowMs + durationMs; !isDone(); ) {
+    for (const endMs = queue.nowMs + durationMs; !isDone();) {
       if (queue.nowMs >= endMs) return false;
       const untilMs = Math.min(endMs, queue.nowMs + LOOK_MS);
       while (queue.runNext(untilMs));

@@ -102,7 +102,7 @@ export class LastingFaults {
     };
     const losePrimary: Strike = (host, random) => {
       // A monitor finds the crash.
-      for (const endMs = cluster.queue.nowMs + 12_000; cluster.queue.runNext(endMs); );
+      for (const endMs = cluster.queue.nowMs + 12_000; cluster.queue.runNext(endMs););
       // The cause is gone, so only the ban keeps the replica stopped.
       for (const { name } of replicas) this.repair('agent', [name], [DATA]);
       return random.chance(0.25) ? breakOn([primary ?? host]) : this.#takeDown(primary ?? host, random);

@@ -64,7 +64,7 @@ export class PromisedTakeovers implements ManagedChecker {
 
   #runUntil(isDone: () => boolean, limitMs: number): boolean {
     const { queue } = this.#cluster;
-    for (const endMs = queue.nowMs + limitMs; !isDone(); ) {
+    for (const endMs = queue.nowMs + limitMs; !isDone();) {
       if (queue.nowMs >= endMs) return false;
       const untilMs = queue.nowMs + LOOK_MS;
       while (queue.runNext(untilMs));

@@ -134,7 +134,7 @@ export class SingleFailures implements ManagedChecker {
     const endMs = queue.nowMs + REPAIR_MS;
     // Requests that were lost before the repair have yet to time out.
     const restMs = 4000 + 2000 * this.#random.unit();
-    for (let healthyMs = 0; healthyMs < restMs; ) {
+    for (let healthyMs = 0; healthyMs < restMs;) {
       for (const host of hosts) {
         cluster.boot(host);
         if (host.hasLeft) cluster.startRing(host);

@@ -9,13 +9,7 @@ import type { ManagedHost } from '../world/managed-host.ts';
 import type { Part } from './lasting-faults.ts';
 
 export type Task =
-  | Part
-  | 'start'
-  | 'power off'
-  | 'stop copies'
-  | 'manage'
-  | 'remove target role'
-  | 'keep configuration';
+  Part | 'start' | 'power off' | 'stop copies' | 'manage' | 'remove target role' | 'keep configuration';
 
 const NODES = '(node-\\d(?:(?:, | and |, and )node-\\d)*)';
 
