@@ -175,8 +175,9 @@ describe.each(['bookworm', 'trixie'] as const)('a host with Debian %s', SLOW, (r
     await must(`${addRepository('candidates')} && ${UPDATE}`);
   });
 
-  it('installs the witness without any other package', async () => {
-    expect(await must(`${INSTALL} --install-recommends nyx-witness`)).toContain(' 1 newly installed');
+  it('installs the witness with no other package than a library of Node.js', async () => {
+    const output = await must(`${INSTALL} --install-recommends nyx-witness`);
+    expect(output.match(/(?<=^Setting up )[\w+.-]+/gm)).toEqual(['libatomic1', 'nyx-witness']);
     await must('systemctl enable --now nyx-witness');
     await site().first.until('curl -sk https://127.0.0.1:2225');
     token = JSON.parse(await must('nyx-witness token web --json')).token;

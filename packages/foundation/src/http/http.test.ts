@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { type AddressInfo, createServer } from 'node:net';
+import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { serviceResponds } from '../service/index.ts';
 import { readBoundedBody, requestFor, responseTo, statusOf } from './index.ts';
@@ -21,7 +21,8 @@ async function serverSending(start: string, endless = '') {
   onTestFinished(() => void server.close());
   await once(server, 'listening');
   const url = new URL(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
-  return { url, closed: closed.promise, request: () => requestFor(url, { agent: false }) };
+  const connected = once(server, 'connection').then(([socket]): Socket => socket);
+  return { url, connected, closed: closed.promise, request: () => requestFor(url, { agent: false }) };
 }
 
 // These requests have no time limit, so only a size limit can end them.
@@ -48,9 +49,18 @@ test.each([
 test.each([
   [100, 'x'.repeat(100)],
   [10_000, null],
-])('a body of %i one-byte chunks is read only if the chunks are few', async (count, expected) => {
-  const request = (await serverSending(`${CHUNKED}${'1\r\nx\r\n'.repeat(count)}0\r\n\r\n`)).request();
-  expect(await readBoundedBody(await responseTo(request, MIB), MIB)).toBe(expected);
+])('a body of %i one-byte pieces is read only if the pieces are few', async (count, expected) => {
+  const server = await serverSending(CHUNKED);
+  const request = server.request();
+  const response = await responseTo(request, MIB);
+  const socket = await server.connected;
+  // Node.js merges the chunks that arrive together, so each one is sent only when the last has been read.
+  let sent = 0;
+  const sendNext = (): void => void socket.write(sent++ < count ? '1\r\nx\r\n' : '0\r\n\r\n');
+  const body = readBoundedBody(response, MIB);
+  response.on('data', sendNext);
+  sendNext();
+  expect(await body).toBe(expected);
   request.destroy();
 });
 

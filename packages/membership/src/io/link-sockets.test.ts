@@ -126,6 +126,6 @@ it('a socket that cannot be bound or connected throws at once, and leaves its po
   const request = { address: addressOf(0), port: PORT, onDatagram: () => true };
   expect(() => sockets.open({ ...request, address: 'ff02::1' })).toThrow(/^bind E/);
   // Connecting to the broadcast address needs a socket option.
-  expect(() => sockets.open({ ...request, peerAddress: '255.255.255.255' })).toThrow('Not connected');
+  expect(() => sockets.open({ ...request, peerAddress: '255.255.255.255' })).toThrow(/^connect E/);
   expect(open(0, [1]).seen.problems).toEqual([]);
 });
