@@ -6,16 +6,22 @@ import { isOnline } from '../replicated/machines/node-machine.ts';
 import { activityIn, type PrimitiveActivity } from '../replicated/model/activity.ts';
 import { assumingUnchanged } from '../replicated/model/instance-model.ts';
 import { findEntry, reportingOf, seqAt } from '../replicated/reporting/journal.ts';
-import type { ClusterState, ConfiguredState } from '../replicated/state/cluster-state.ts';
+import { type ClusterState, type ConfiguredState, isNodeOnline } from '../replicated/state/cluster-state.ts';
 import { instancesOf } from '../replicated/state/instance.ts';
+import { isSuspected } from '../replicated/state/instance-queries.ts';
 
-/** Like `activityIn`, but an instance that was healthy until a cleanup keeps its role while it is probed again. */
+/**
+ * Like `activityIn`, but an instance that awaits its probe keeps its last role if it was healthy until a cleanup, or if
+ * its node is offline and cannot be probed.
+ */
 export function reportedActivity(
   { state, configuration }: ConfiguredState,
   model: ClusterModel,
 ): ReadonlyMap<string, PrimitiveActivity> {
-  const rechecked = state.instances.filter(({ isRechecked }) => isRechecked);
-  return activityIn(rechecked.length === 0 ? model : assumingUnchanged(model, state, rechecked), configuration);
+  const assumed = state.instances.filter(
+    (instance) => instance.isRechecked || (isSuspected(instance) && !isNodeOnline(state, instance.node)),
+  );
+  return activityIn(assumed.length === 0 ? model : assumingUnchanged(model, state, assumed), configuration);
 }
 
 /**

@@ -137,7 +137,7 @@ function orderUnknownDependent(
     if (probe.slot === slot) context.waits.add('dependency', [probe], exposed(probe.node));
   const unattended = [
     ...copies.filter((copy) => copy.reach === 'joining' && hasRole(copy, then)).map(({ node }) => node),
-    // After a restart of all managers, it is only known that the dependent was started there.
+    // A dependent has no copy if the manager was lost before it had probed it again.
     ...unprobedOn.filter((node) => isListed(context.model.suspected, slot, node)),
   ];
   for (const node of unattended) {

@@ -452,3 +452,33 @@ it.each(['node-1', 'node-2', 'node-3'])('a recovery restarts a resource and its 
   cluster.runUntil(() => cluster.log.slice(before).some((line) => line.startsWith('start front')));
   expect(cluster.log.slice(before).filter((line) => !line.endsWith(node))).toEqual([]);
 });
+
+describe('a dependent on a node whose manager is lost during its probe', () => {
+  function unattended() {
+    const slow: string[] = [];
+    const resources = [DB, `cache: { clone: {}, primitive: ${DUMMY} }`];
+    const { cluster } = started(resources, ['locate: db, prefer: node-1', 'order: [db, cache]'], slow);
+    slow.push('monitor cache');
+    cluster.restartManager('node-2');
+    const isProbed = () => cluster.core('node-1').status().resources.at(-1)?.operation?.name === 'probe';
+    cluster.runUntil(isProbed);
+    slow.length = 0;
+    cluster.restartManager('node-2', 20_000);
+    cluster.runFor(2000);
+    cluster.ask('node-1', { type: 'stop', resource: 'db' });
+    cluster.runFor(2000);
+    return cluster;
+  }
+
+  it('stops before its prerequisite', () => {
+    const cluster = unattended();
+    cluster.settle();
+    expect(cluster.log.slice(-2)).toEqual(['stop cache node-2', 'stop db node-1']);
+  });
+
+  it('is not reported as stopped', () => {
+    const { resources, verdict } = unattended().core('node-1').status();
+    expect(resources.at(-1)).toMatchObject({ id: 'cache', state: 'unknown', lastSeen: [{ node: 'node-2' }] });
+    expect(verdict.headline).toContain('cache have not stopped yet');
+  });
+});
