@@ -5,18 +5,18 @@ import type { ObservedNode } from '../observe/observation.ts';
 import { awaitsFencing } from './demands.ts';
 import { activationsOf, stepsOf } from './order-slots.ts';
 import type { Ordering } from './ordering.ts';
+import type { Situation } from './situation.ts';
 import type { SlotPlan } from './slot-plan.ts';
 import { entryOf, isInService, isListed, nodeModelOf } from './slot-state.ts';
 import { isPlanned, ofKind, onNode, placeOf, type SlotStep, type Step } from './step.ts';
 
 /** Returns the steps of all nodes, and adds their waits. */
 export function nodeSteps(ordering: Ordering): readonly Step[] {
-  const { model, observation, waits } = ordering;
+  const { model, observation, fencings, waits } = ordering;
   const nodes = [...observation.nodes.values()];
   const plans = [...ordering.plans.values()];
-  const fencings = nodes.flatMap((node) => fencingOf(ordering, node));
   const shutdowns = nodes.flatMap((node) => shutdownOf(ordering, plans, node));
-  orderAfterFencing(ordering, plans, fencings);
+  orderAfterFencing(ordering, plans);
   orderByCapacity(ordering, plans);
   // The DC carries out the plan, so it leaves last.
   const isOfDc = ({ node }: Step): boolean => node === model.dc;
@@ -28,7 +28,7 @@ export function nodeSteps(ordering: Ordering): readonly Step[] {
 }
 
 /** Returns the fence agent's run that is in flight, or else a planned one if there is a reason for it. */
-function fenceStep({ model }: Ordering, node: string, operation: string, reason: PlanReason | null): readonly Step[] {
+function fenceStep({ model }: Situation, node: string, operation: string, reason: PlanReason | null): readonly Step[] {
   const begun = model.inFlight.find(
     (each) => each.kind === 'fence' && each.node === node && (each.fenceOperation === 'on') === (operation === 'on'),
   );
@@ -37,19 +37,18 @@ function fenceStep({ model }: Ordering, node: string, operation: string, reason:
   return reason ? [{ ...step, state: 'planned', operation }] : [];
 }
 
-const fencingOf = (ordering: Ordering, { name, fencing }: ObservedNode): readonly Step[] =>
-  fenceStep(ordering, name, 'off', fencing?.isPossible ? fencing.reason : null);
+/** Returns the fencings that are in flight, or are due and possible. */
+export const fencingSteps = (situation: Situation): readonly Step[] =>
+  [...situation.observation.nodes.values()].flatMap(({ name, fencing }) =>
+    fenceStep(situation, name, 'off', fencing?.isPossible ? fencing.reason : null),
+  );
 
 /**
  * A slot that requires fencing comes up only when every node is fenced that must be. A fencing also comes before the
  * steps that it implies. The other instances of a clone may need every instance to answer, so they wait too, except for
  * a demotion.
  */
-function orderAfterFencing(
-  { observation, waits }: Ordering,
-  plans: readonly SlotPlan[],
-  fencings: readonly Step[],
-): void {
+function orderAfterFencing({ observation, fencings, waits }: Ordering, plans: readonly SlotPlan[]): void {
   if (fencings.length === 0) return;
   for (const fencing of fencings) {
     const node = entryOf(observation.nodes, fencing.node ?? '');

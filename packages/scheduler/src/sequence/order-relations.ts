@@ -16,7 +16,7 @@ import { type Ordering, probesOf } from './ordering.ts';
 import { minimumOf, type PrerequisiteState, prerequisiteStates } from './prerequisite.ts';
 import type { Situation } from './situation.ts';
 import type { SlotPlan } from './slot-plan.ts';
-import { entryOf, isListed } from './slot-state.ts';
+import { entryOf, isListed, reachOf } from './slot-state.ts';
 import { isInFlight, ofKind, onNode, placeOf, planned, ROLE_CHANGES, type SlotStep } from './step.ts';
 
 interface Context extends Ordering {
@@ -122,7 +122,10 @@ function awaitedBeforeActivation(
   return [...changes, ...probes, ...unconfirmed];
 }
 
-/** The last alternative does not change under a dependent that may be active: one that awaits its probe or its manager. */
+/**
+ * The last alternative does not change under a dependent that may be active: one that awaits its probe, its manager or the
+ * fencing of its node.
+ */
 function orderUnknownDependent(
   context: Context,
   { then }: Dependency,
@@ -135,10 +138,16 @@ function orderUnknownDependent(
   };
   for (const probe of probesOf(context, [slot]))
     if (probe.slot === slot) context.waits.add('dependency', [probe], exposed(probe.node));
+  // A dependent has no copy, and so no stop that could be awaited, if its manager was lost before it had probed it again.
+  const isSuspectedOn = (node: string): boolean => isListed(context.model.suspected, slot, node);
+  for (const fencing of context.fencings) {
+    const node = fencing.node ?? '';
+    if (isSuspectedOn(node) && reachOf(context, slot, { node, hasFailedStop: false }) === 'fencing')
+      context.waits.add('dependency', [fencing], exposed(node));
+  }
   const unattended = [
     ...copies.filter((copy) => copy.reach === 'joining' && hasRole(copy, then)).map(({ node }) => node),
-    // A dependent has no copy if the manager was lost before it had probed it again.
-    ...unprobedOn.filter((node) => isListed(context.model.suspected, slot, node)),
+    ...unprobedOn.filter(isSuspectedOn),
   ];
   for (const node of unattended) {
     const changes = exposed(node);

@@ -4,11 +4,12 @@ import type { Slot } from '../compile/slot.ts';
 import type { SlotPlans } from './prerequisite.ts';
 import type { Situation } from './situation.ts';
 import { entryOf, isListed } from './slot-state.ts';
-import { isInFlight, type SlotStep } from './step.ts';
+import { isInFlight, type SlotStep, type Step } from './step.ts';
 import type { Waits } from './waits.ts';
 
 export interface Ordering extends Situation {
   readonly plans: SlotPlans;
+  readonly fencings: readonly Step[];
   readonly waits: Waits;
 }
 

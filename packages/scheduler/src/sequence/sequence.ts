@@ -8,7 +8,7 @@ import { graphOf } from './actions.ts';
 import { groupDependencies } from './group-order.ts';
 import { cleanupSteps } from './history-cleanup.ts';
 import { monitorSteps } from './monitors.ts';
-import { nodeSteps } from './nodes.ts';
+import { fencingSteps, nodeSteps } from './nodes.ts';
 import { notificationsOf } from './notifications.ts';
 import { orderChains } from './order-chains.ts';
 import { orderRelations } from './order-relations.ts';
@@ -34,7 +34,7 @@ export function sequence(situation: Situation): Pick<Schedule, 'graph' | 'summar
   );
 
   const waits = new Waits();
-  const ordering = { ...situation, plans, waits };
+  const ordering = { ...situation, plans, fencings: fencingSteps(situation), waits };
   for (const [slot, plan] of plans) orderSlot(waits, plan, others.get(slot) ?? []);
   for (const [clone, members] of clonesOf(slots))
     orderClone(

@@ -44,7 +44,11 @@ export interface ReachedCopy extends Copy {
   readonly ending: 'stop' | 'demote' | null;
 }
 
-function reachOf({ observation }: Situation, slot: Slot, copy: Copy): ReachedCopy['reach'] {
+export function reachOf(
+  { observation }: Situation,
+  slot: Slot,
+  copy: Pick<Copy, 'node' | 'hasFailedStop'>,
+): ReachedCopy['reach'] {
   const { contact, fencing } = entryOf(observation.nodes, copy.node);
   if (contact === 'absent' && (fencing === null || slot.ignoresLostNodes)) return 'gone';
   if (fencing === null) return contact === 'online' ? 'agent' : 'joining';

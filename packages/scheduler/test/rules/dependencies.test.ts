@@ -482,4 +482,21 @@ describe('a prerequisite whose dependent may be on a node without a manager', ()
   it('stops at once if the dependent was never started there', () => {
     expect(awaitedIn(modelOf({ ...stop, active, joining: 'n2' }))).toEqual([]);
   });
+
+  const withLostNode = (model: ClusterModel): ClusterModel => ({
+    ...model,
+    options: { ...model.options, fencingEnabled: true },
+    fenceDevices: [{ id: 'power', agent: 'fence_ipmilan', targets: NODES }],
+    nodes: model.nodes.map((node) => (node.name === 'n2' ? { ...node, presence: 'lost' } : node)),
+  });
+
+  it.each([
+    ['after the fencing if the dependent was started there', {}, suspected, ['fence null n2']],
+    ['at once if the dependent was never started there', {}, [], []],
+    ['at once if the dependent requires no fencing', { requires: 'quorum' }, suspected, []],
+  ])('stops %s, once the node is lost', (_, meta, listed, awaited) => {
+    const resources = [dummy('db', STOPPED), dummy('web', meta)];
+    const model = withLostNode(modelOf({ ...stop, resources, active, joining: 'n2' }));
+    expect(awaitedIn({ ...model, suspected: listed })).toEqual(awaited);
+  });
 });
