@@ -453,32 +453,44 @@ it.each(['node-1', 'node-2', 'node-3'])('a recovery restarts a resource and its 
   expect(cluster.log.slice(before).filter((line) => !line.endsWith(node))).toEqual([]);
 });
 
-describe('a dependent on a node whose manager is lost during its probe', () => {
-  function unattended() {
+describe.each([
+  ['a primitive', `front: ${DUMMY}`, 'front', 'locate: front, prefer: node-2'],
+  ['a group', APP, 'app', 'locate: app, prefer: node-2'],
+  ['a clone', `front: { clone: {}, primitive: ${DUMMY} }`, 'front', 'locate: front, prefer: node-2'],
+  ['a promotable clone', promotable(), 'data', 'locate: promoted data, prefer: node-2, score: 500'],
+])('%s on a node whose manager is lost during its probe', (_, resource, id, location) => {
+  const PROBES = ['monitor front', 'monitor worker', 'monitor data'];
+
+  /** Returns the cluster shortly after an operator has stopped the prerequisite. */
+  function unattended(absentMs: number): Scene {
     const slow: string[] = [];
-    const resources = [DB, `cache: { clone: {}, primitive: ${DUMMY} }`];
-    const { cluster } = started(resources, ['locate: db, prefer: node-1', 'order: [db, cache]'], slow);
-    slow.push('monitor cache');
+    const { cluster } = started([DB, resource], ['locate: db, prefer: node-1', location, `order: [db, ${id}]`], slow);
+    slow.push(...PROBES);
     cluster.restartManager('node-2');
-    const isProbed = () => cluster.core('node-1').status().resources.at(-1)?.operation?.name === 'probe';
-    cluster.runUntil(isProbed);
-    slow.length = 0;
-    cluster.restartManager('node-2', 20_000);
+    cluster.runUntil(() => cluster.core('node-1').status().resources.at(-1)?.operation?.name === 'probe');
+    cluster.restartManager('node-2', absentMs);
     cluster.runFor(2000);
     cluster.ask('node-1', { type: 'stop', resource: 'db' });
     cluster.runFor(2000);
     return cluster;
   }
 
-  it('stops before its prerequisite', () => {
-    const cluster = unattended();
+  it('is unknown until it has been probed, and then stops before its prerequisite', () => {
+    const cluster = unattended(10_000);
+    const status = () => cluster.core('node-1').status();
+    const headline = `service is running on node-1. db has not stopped yet. The state of ${id} is not known yet.`;
+    expect(status().resources.at(-1)).toMatchObject({ state: 'unknown', node: 'node-2' });
+    expect(status().verdict.headline).toBe(headline);
+    cluster.runUntil(() => status().nodes.every(({ state }) => state === 'online'));
+    cluster.runFor(SLOW_MS / 2);
+    expect(status().verdict.headline).toBe(headline);
     cluster.settle();
-    expect(cluster.log.slice(-2)).toEqual(['stop cache node-2', 'stop db node-1']);
+    expect(cluster.log.slice(-2)).toEqual([expect.stringMatching(/^stop .* node-2$/), 'stop db node-1']);
   });
 
-  it('is not reported as stopped', () => {
-    const { resources, verdict } = unattended().core('node-1').status();
-    expect(resources.at(-1)).toMatchObject({ id: 'cache', state: 'unknown', lastSeen: [{ node: 'node-2' }] });
-    expect(verdict.headline).toContain('cache have not stopped yet');
+  it('keeps its prerequisite up until the fencing, if the manager does not return', () => {
+    const cluster = unattended(600_000);
+    cluster.runUntil(() => cluster.placeOf('db') === null);
+    expect(cluster.log.slice(-2)).toEqual(['fenced node-2 by node-1', 'stop db node-1']);
   });
 });

@@ -46,3 +46,15 @@ constraints:
   scene.runFor(3000);
   expect(scene.causeOfMove('web')).toBe('standby-ended');
 });
+
+it('a member of a group is called stopped only after its stop has ended', () => {
+  const scene = started(`  app: { group: { worker: { ${DUMMY} }, front: { ${DUMMY} } } }`, {
+    agent: ({ kind }) => (kind === 'stop' ? { durationMs: 5000 } : null),
+  });
+  const headline = () => scene.core('node-1').status().verdict.headline;
+  scene.ask('node-1', { type: 'stop', resource: 'front' });
+  scene.runFor(1000);
+  expect(headline()).toContain('front has not stopped yet.');
+  scene.settle();
+  expect(headline()).toContain('front is stopped.');
+});

@@ -1,6 +1,6 @@
 /** The first sentences of the status: whether the services run, and what happens if a node fails. */
 
-import type { HealthProblem, ServiceStatus } from '@nyx/contract';
+import type { HealthProblem, ResourceStatus, ServiceStatus } from '@nyx/contract';
 import { joinSentences, listed, t } from '@nyx/foundation';
 import { hasClusterMaintenance } from '../../replicated/state/overrides.ts';
 import type { HealthFacts } from './health-facts.ts';
@@ -125,12 +125,22 @@ const stoppedMembers = ({ assessments }: HealthFacts, service: string, withSpare
 /** Names the stopped services and members. A spare is named only if no service runs. */
 function stopSentences(facts: HealthFacts, services: readonly ServiceStatus[]): readonly string[] {
   const isIdle = !services.some(isRunning);
-  const stops = services.flatMap(({ id, state, nodes }) => {
-    const members = stoppedMembers(facts, id, isIdle).map((name) => ({ name, isActive: false }));
-    return state === 'stopped' && members.length > 0 ? [{ name: id, isActive: nodes.length > 0 }] : members;
+  const stops = services.flatMap(({ id, state, resources }) => {
+    const members = stoppedMembers(facts, id, isIdle).map((name) => ({ name, resources: [name] }));
+    return state === 'stopped' && members.length > 0 ? [{ name: id, resources }] : members;
   });
-  const namesOf = (isActive: boolean) => stops.filter((each) => each.isActive === isActive).map(({ name }) => name);
-  return [...sentencesFor('stopped', namesOf(false)), ...sentencesFor('stopping', namesOf(true))];
+  if (stops.length === 0) return [];
+  const byId = new Map(facts.status.resources.map((resource) => [resource.id, resource]));
+  const groups = Map.groupBy(stops, ({ resources }) => progressOfStop(resources.flatMap((id) => byId.get(id) ?? [])));
+  return (['stopped', 'stopping', 'unknown'] as const).flatMap((condition) =>
+    sentencesFor(condition, groups.get(condition)?.map(({ name }) => name) ?? []),
+  );
+}
+
+/** A request to stop says nothing about the result, so the headline follows the list of resources. */
+function progressOfStop(resources: readonly ResourceStatus[]): StatedCondition {
+  if (resources.some(({ state }) => state === 'unknown')) return 'unknown';
+  return resources.some(({ node }) => node !== null) ? 'stopping' : 'stopped';
 }
 
 /** Promises a takeover only for the services that have a takeover node. */
