@@ -152,7 +152,9 @@ test('runs an agent even if its metadata is unreadable', async () => {
 });
 
 test('a hung metadata action uses up only part of the timeout', async () => {
-  fixture.fenceAgent('fence_test', `input=$(cat); case "$input" in *action=metadata*) sleep 600;; esac; exit 0`);
+  // The metadata action outlasts the test, so it ends when the fixture removes the agent.
+  const hang = 'while [ -e "$0" ]; do sleep 0.1; done';
+  fixture.fenceAgent('fence_test', `input=$(cat); case "$input" in *action=metadata*) ${hang};; esac; exit 0`);
   const { fencing } = fixture.agents();
   expect(await fencing.execute(fixture.fenceRequest('fence_test', 'off', { timeoutMs: 2000 }))).toMatchObject({
     succeeded: true,
