@@ -75,7 +75,7 @@ interface Subject {
   /** The override that keeps the resource stopped. */
   readonly stop: Readonly<Override> | undefined;
   readonly awaited: string | null;
-  /** The operation in flight, other than a recurring monitor or a notification. */
+  /** The operation in flight, other than a recurring monitor or a notification. One on an offline node may never end. */
   readonly operation: OperationInFlight | undefined;
 }
 
@@ -109,7 +109,9 @@ export function resourceStatuses(input: StatusInput): ResourceStatus[] {
       maintenance: maintenanceOf(overrides, placed, place),
       stop: stopOf(state.committed.overrides, placed),
       awaited: wait && renderPhrase(wait),
-      operation: operationsOf(state, names).find(({ intervalMs, kind }) => intervalMs === 0 && kind !== 'notify'),
+      operation: operationsOf(state, names).find(
+        ({ intervalMs, kind, node }) => intervalMs === 0 && kind !== 'notify' && isNodeOnline(state, node),
+      ),
     };
     const lost = lostAfterFailover(input, configuration, subject);
     if (!activity || lost.length === 0) return resourceStatus(input, configuration, model, placed, subject);
@@ -269,10 +271,8 @@ function resourceState(input: StatusInput, configuration: ClusterConfiguration, 
   const { state, isCurrent } = input;
   const { id, activity, awaited: waitReason, operation } = subject;
   if (!isCurrent) return 'unknown';
-  if (operation && isNodeOnline(state, operation.node)) {
-    if (operation.operation === 'start') return 'starting';
-    if (operation.operation === 'stop') return 'stopping';
-  }
+  if (operation?.operation === 'start') return 'starting';
+  if (operation?.operation === 'stop') return 'stopping';
   const isLost = configuration.fencing.enabled && state.nodes.some((entry) => entry.condition === 'lost');
   if (isLost && waitReason !== null) return 'unknown';
   if (unverifiedNodes(input, subject).length > 0) return 'unknown';

@@ -116,3 +116,21 @@ it('a new probe of a crashed former primary that cannot be stopped leaves the se
   scene.settle();
   expect(scene.log.filter((line) => line.includes('node-2'))).toEqual(['start db node-2', 'promote db node-2']);
 });
+
+it('a probe that was lost with its node is not shown as in progress', () => {
+  let isSlow = false;
+  const scene = unfenced({
+    ...TAKES_OVER,
+    agent: ({ kind }) => (isSlow && kind === 'probe' ? { durationMs: 5000 } : null),
+  });
+  const status = () => scene.core('node-1').status();
+  scene.ask('node-1', { type: 'stop', resource: 'service' });
+  scene.settle();
+  isSlow = true;
+  scene.restartManager('node-2');
+  scene.runUntil(() => status().resources.every(({ operation }) => operation?.node === 'node-2'));
+  scene.kill('node-2');
+  scene.runFor(30_000);
+  expect(status().resources.filter(({ operation, node }) => operation !== null || node === 'node-2')).toEqual([]);
+  expect(status().verdict.headline).toContain('service is stopped.');
+});
