@@ -1,9 +1,15 @@
 /** Waits until the cluster has carried out a command. */
+import { addAbortListener } from 'node:events';
 import type { ClusterService, CommandOutcome } from '@nyx/contract';
 
-/** Resolves to `now()` once that outcome is settled, the timeout expires, or this node stops or is being fenced. */
+/**
+ * Resolves to `now()` once that outcome is settled, the timeout expires, or this node stops or is being fenced.
+ *
+ * `endSignal` aborts when the manager ends. A promise would not do: it keeps each of its callbacks, and with it the command,
+ * for as long as the manager runs.
+ */
 export function awaitOutcome(
-  manager: Pick<ClusterService, 'onEvent' | 'status'> & { readonly ended: Promise<unknown> },
+  manager: Pick<ClusterService, 'onEvent' | 'status'> & { readonly endSignal: AbortSignal },
   isIdle: boolean,
   now: () => CommandOutcome,
   timeoutMs: number,
@@ -25,11 +31,12 @@ export function awaitOutcome(
       finishIf(({ errors }) => errors.some(({ node }) => node === manager.status().seenBy));
   });
   const timer = setTimeout(() => finishIf(() => true), timeoutMs);
-  void manager.ended.then(() => finishIf(() => true));
+  const endListener = addAbortListener(manager.endSignal, () => finishIf(() => true));
   // An outcome examines every resource, which would delay the plan for the command.
   if (isIdle) finishIf(({ settled }) => settled);
   return waiting.promise.finally(() => {
     clearTimeout(timer);
     stopListening();
+    endListener[Symbol.dispose]();
   });
 }

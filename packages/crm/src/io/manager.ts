@@ -148,6 +148,8 @@ class Manager implements RunningManager {
   readonly ring: RingOperations;
   readonly users: ClusterUsers;
   readonly #end = Promise.withResolvers<ManagerEnd>();
+  readonly #ending = new AbortController();
+  readonly endSignal = this.#ending.signal;
   readonly #options: ManagerOptions;
   readonly #core: ManagerCore;
   readonly #session: RingSession;
@@ -178,7 +180,6 @@ class Manager implements RunningManager {
   readonly #initial: AdmissionHost['initial'];
   #planQueued = false;
   #statusQueued = false;
-  #over = false;
 
   constructor(options: ManagerOptions, { settings, store, boot, file, recovered, witnessIdentity, version }: Origin) {
     this.#options = options;
@@ -292,7 +293,7 @@ class Manager implements RunningManager {
   }
 
   #feed(input: InputBody): void {
-    if (this.#over) return;
+    if (this.endSignal.aborted) return;
     const { clock, wallClock } = this.#options;
     this.#services.noteInput(input, clock.nowMs());
     forAnyReader(() =>
@@ -359,7 +360,7 @@ class Manager implements RunningManager {
     this.#statusQueued = true;
     setImmediate(() => {
       this.#statusQueued = false;
-      if (this.#over) return;
+      if (this.endSignal.aborted) return;
       for (const listener of this.#statusListeners) guarded(this.#core.state, 'publishing the status', listener);
     });
   }
@@ -380,8 +381,8 @@ class Manager implements RunningManager {
   }
 
   #finish(end: ManagerEnd): void {
-    if (this.#over) return;
-    this.#over = true;
+    if (this.endSignal.aborted) return;
+    this.#ending.abort();
     this.#timers.close();
     this.#coolDown();
     this.#session.close();
@@ -451,7 +452,7 @@ class Manager implements RunningManager {
 
   isServing(check: ServiceCheck): boolean {
     const { state, configuration, quorate } = this.#core;
-    if (this.#over || !configuration || !quorate || !this.#session.isCurrent) return false;
+    if (this.endSignal.aborted || !configuration || !quorate || !this.#session.isCurrent) return false;
     return this.#services.isRunning({ state, configuration, self: this.#self.by }, check, this.#options.clock.nowMs());
   }
 
@@ -586,7 +587,7 @@ class Manager implements RunningManager {
     }
     if (command.type === 'announce-restart') await this.#options.ring.checkRestart();
     const submit = (step: ClusterCommand): Promise<CommandAcceptance> => {
-      if (this.#over) throw new NyxError('NYX_CLUSTER_NOT_READY', t`the cluster manager has stopped`);
+      if (this.endSignal.aborted) throw new NyxError('NYX_CLUSTER_NOT_READY', t`the cluster manager has stopped`);
       return this.#commands.submit(step, requester);
     };
     if (command.type === 'move')
