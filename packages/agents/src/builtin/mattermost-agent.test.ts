@@ -3,6 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { AgentFixture } from '../../test/agent-fixture.ts';
 import type { AgentExecutor, OperationResult } from '../index.ts';
+import { mattermostAgent } from './mattermost-agent.ts';
 
 interface Receiver {
   readonly url: string;
@@ -144,4 +145,10 @@ test.each([
 
 test('an unknown action is unimplemented', async () => {
   expect(await run('promote')).toMatchObject({ exitCode: 3, exitReason: expect.stringMatching(/promote/) });
+});
+
+test('the metadata requires only the webhook, and lists the choices', () => {
+  const { parameters } = mattermostAgent.metadata;
+  expect(parameters.filter(({ required }) => required).map(({ name }) => name)).toEqual(['webhook']);
+  expect(parameters.find(({ name }) => name === 'undelivered')?.options).toEqual(['ignore', 'fail']);
 });

@@ -194,6 +194,14 @@ rules<[object, boolean]>({
   expect([deliver(), deliver()]).toEqual([false, isDecision]);
 });
 
+it('no plan is asked for while a decision is in transit, or by a change of the group', () => {
+  const controller = new Controller();
+  const change = () => effectsOf((effects) => controller.noteChange(null, effects)).planWanted;
+  change();
+  expect([decisionsOf(controller, viewOf({})).length, change()]).toEqual([1, false]);
+  expect(effectsOf((effects) => controller.noteEpoch(effects)).planWanted).toBe(false);
+});
+
 it('a change asks for one plan, and a member that is not the DC drops it', () => {
   const controller = new Controller();
   const change = () => effectsOf((effects) => controller.noteChange(null, effects)).planWanted;

@@ -773,4 +773,14 @@ describe('the DC', () => {
     const steps = [[started({ action: 'on', by: 'gamma', device: 'power-beta' })], []];
     expect([dc.plan(), dc.wait(120_000)]).toMatchObject(settled ? steps : steps.toReversed());
   });
+
+  it('leaves the power-on to the node that has used the device, if the cluster has only that one', () => {
+    const dc = new Dc({
+      ...lost(fencing('powered-off', { attempt: 2 }), { condition: 'fenced' }),
+      ...THREE,
+      fencing: '{ power-beta: { agent: fence_lab, targets: [alpha, beta, gamma] } }',
+      state: { settled: true },
+    });
+    expect(dc.plan()).toMatchObject([started({ action: 'on', by: 'gamma' })]);
+  });
 });

@@ -376,6 +376,44 @@ describe('a result', () => {
   });
 });
 
+describe('during another attempt, a result', () => {
+  const RETRY = { service: 'web', resources: ['web'], nodes: [], untried: [], attempts: 1 };
+  const ATTEMPT: Situation = {
+    state: {
+      retries: [{ ...RETRY, phase: 'trying', sinceMs: 0, durationMs: 0 }],
+      transition: { ...noTransition(), isAttempt: true },
+    },
+  };
+  const after = (state: Instance['state'], name: string) => ({ state, failures: [failure(name)] });
+
+  // A row has the exit code, and whether the end of the operation is logged.
+  rules<[Parameters<typeof withWeb>[0], Kind, number, boolean]>({
+    'is not logged if it repeats the failure of a start or probe': [
+      [after('stopped', 'start'), 'start', 1, false],
+      [after('unknown', 'monitor'), 'probe', 1, false],
+    ],
+    'is logged if it is another failure': [
+      [after('stopped', 'start'), 'start', 5, true],
+      [after('unknown', 'start'), 'probe', 1, true],
+    ],
+    'is logged if a stop fails again': [[after('failed', 'stop'), 'stop', 1, true]],
+    'is not logged if it is a successful probe, or the stop after a failure': [
+      ['unknown', 'probe', 7, false],
+      ['failed', 'stop', 0, false],
+    ],
+    'is logged if it is any other success': [
+      ['stopped', 'start', 0, true],
+      ['started', 'stop', 0, true],
+      ['failed', 'demote', 0, true],
+    ],
+  })((before, kind, exitCode, isLogged) => {
+    const context = withWeb(before, ATTEMPT);
+    beginOperation(context, operation(kind));
+    applyResult(context, { type: 'result', operationId: kind, ...ENDING, exitCode });
+    expect(eventsOf(context).some((code) => /^operation-(finished|failed)$/.test(code))).toBe(isLogged);
+  });
+});
+
 describe('the report of a monitor', () => {
   const monitor = (exitCode: number) => record('monitor', { intervalMs: 10_000, exitCode });
   const FIRST: Partial<Instance> = { state: 'started', pending: [operation('monitor'), operation('notify')] };
