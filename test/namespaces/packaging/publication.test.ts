@@ -77,7 +77,7 @@ describe('the public repository of releasing.md', { timeout: DEADLINE_MS }, () =
 
   it.each([
     ['README.md', /The unpublished history has .*\n.* This repository does not contain it\.\n/],
-    ['README.ja.md', /非公開の履歴には.*\n +このリポジトリには含まれていません。\n/],
+    ['README.ja.md', /非公開の履歴には.*\n +その履歴は、このリポジトリには含まれていません。\n/],
   ])('says in %s that it lacks the earlier scheduler', async (page, limit) => {
     expect(await inPublic(`cat ${page}`)).toMatch(limit);
   });
