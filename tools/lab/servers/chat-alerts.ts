@@ -4,7 +4,7 @@
 const WORDS = {
   resolved: /^Resolved: /,
   down: /^[^.]+ (is|are|may be) down\.(?<!^Link \d between .*)/,
-  back: /^[^.]+ (is|are) running again\b|There was no outage\./,
+  back: /^[^.]+ (is|are) running again\b|There was no outage\.|Planned work then interrupted /,
 } as const;
 
 /** Returns the text of each alert. Skips other messages, such as those that a resource posts when it starts. */

@@ -195,6 +195,42 @@ function describeDown(services: Names, uncertain: Names = []): string {
   ]);
 }
 
+type Recovery = Ended &
+  Probed & {
+    nodes: Names;
+    /** The members that are stopped on purpose. */
+    stopped?: Names;
+    /** Those of `services` that planned work has taken down since their recovery. */
+    interrupted?: Names;
+    cause?: Phrase;
+    fenced?: string;
+    /** The downtime is the total of this many outages. */
+    count?: number;
+    /** An alert since the cause of the outages had `onlyProbed`. */
+    mayBeLonger?: true;
+  };
+
+function describeRecovery(recovery: Recovery): string {
+  const { services, nodes, downtimeMs, isEstimated, stopped, interrupted, fenced, count, onlyProbed } = recovery;
+  const running = services.filter((name) => !interrupted?.includes(name));
+  const present = onlyProbed
+    ? t`The client probe of ${listed(running)} succeeds, but not all resources are known to run. If another server is answering, the outage continues.`
+    : describeReturn(running, nodes, downtimeMs !== 0 && !stopped);
+  return joinSentences([
+    running.length > 0 ? present : null,
+    interrupted ? t`${listed(interrupted)} recovered.` : null,
+    stopped ? t`Stopped on purpose: ${listed(stopped)}.` : null,
+    count ? t`There were ${count} outages in a row.` : null,
+    onlyProbed ? null : describeDowntime(downtimeMs, isEstimated),
+    recovery.mayBeLonger && !onlyProbed
+      ? t`That leaves out the time in which only the client probe succeeded. If another server was answering, the outage was longer.`
+      : null,
+    describeCause(recovery.cause),
+    fenced ? withPeriod(describeUnavailable({ node: fenced, state: 'fenced' })) : null,
+    interrupted ? t`Planned work then interrupted ${listed(interrupted)}.` : null,
+  ]);
+}
+
 export const SERVICE_EVENTS = {
   'outage-began': event<{ services: Names; cause: OutageCause }>(
     'outage',
@@ -217,28 +253,7 @@ export const SERVICE_EVENTS = {
     ({ services, uncertain, cause, situation }) =>
       inParagraphs([joinSentences([describeDown(services, uncertain), describeCause(cause)]), renderPhrase(situation)]),
   ),
-  // `stopped` lists the members that are stopped on purpose. With `count`, the downtime is the total of that many outages.
-  // `mayBeLonger`: an alert since their cause had `onlyProbed`.
-  'service-back': event<
-    Ended &
-      Probed & { nodes: Names; stopped?: Names; cause?: Phrase; fenced?: string; count?: number; mayBeLonger?: true }
-  >(
-    'service-back',
-    ({ services, nodes, downtimeMs, isEstimated, stopped, cause, fenced, count, onlyProbed, mayBeLonger }) =>
-      joinSentences([
-        onlyProbed
-          ? t`The client probe of ${listed(services)} succeeds, but not all resources are known to run. If another server is answering, the outage continues.`
-          : describeReturn(services, nodes, downtimeMs !== 0 && !stopped),
-        stopped ? t`Stopped on purpose: ${listed(stopped)}.` : null,
-        count ? t`There were ${count} outages in a row.` : null,
-        onlyProbed ? null : describeDowntime(downtimeMs, isEstimated),
-        mayBeLonger && !onlyProbed
-          ? t`That leaves out the time in which only the client probe succeeded. If another server was answering, the outage was longer.`
-          : null,
-        describeCause(cause),
-        fenced ? withPeriod(describeUnavailable({ node: fenced, state: 'fenced' })) : null,
-      ]),
-  ),
+  'service-back': event<Recovery>('service-back', describeRecovery),
   'problem-found': event<Probed & { subjects: Names; texts: readonly Phrase[] }>('problem', ({ texts }) =>
     inParagraphs([
       ...texts.slice(0, PROBLEMS_MAX).map(renderPhrase),

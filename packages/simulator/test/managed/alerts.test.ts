@@ -276,6 +276,22 @@ describe('one incident', () => {
     expect(cluster.alerts.filter((text) => text.includes('running again'))).toHaveLength(1);
   });
 
+  it.each([
+    { type: 'stop', resource: 'service' },
+    { type: 'move', resource: 'service', node: 'node-2' },
+  ] as const)('does not say that a service is running, if a $type has followed its recovery', (command) => {
+    const cluster = Scene.started({ agent: () => ({ durationMs: 500 }) });
+    cluster.crash('web');
+    cluster.runUntil(() => cluster.placeOf('web') === 'node-1');
+    cluster.runFor(3000);
+    cluster.ask('node-2', command);
+    cluster.runFor(40_000);
+    expect(cluster.alerts).toEqual([
+      expect.stringMatching(/service recovered\..*Cause: web failed on node-1.*Planned work then interrupted service/),
+    ]);
+    expect(cluster.alerts[0]).not.toContain('is running');
+  });
+
   it('names the failed stop as the cause, and not the silence of the node that was fenced for it', () => {
     const cluster = Scene.started({
       agent: ({ resource, operation }, node) =>

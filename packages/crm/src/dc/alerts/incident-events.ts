@@ -135,6 +135,7 @@ export function backEntry(state: ClusterState, outages: readonly EndedOutage[], 
   const running = times.services.map((name) => healths.get(name)).filter((health) => health?.is === 'up');
   const nodes = [...new Set(running.flatMap(({ node }) => node ?? []))];
   const stopped = running.flatMap(({ stoppedMembers = [] }) => stoppedMembers);
+  const interrupted = times.services.filter((name) => ['down', 'stopped'].includes(healths.get(name)?.is ?? ''));
   const isFirst = !outages.some(isAlerted);
   const cause = causeEventOf(state, outages);
   const from = outages[0]?.node ?? null;
@@ -151,6 +152,7 @@ export function backEntry(state: ClusterState, outages: readonly EndedOutage[], 
         ...times,
         nodes,
         ...(stopped.length > 0 && { stopped }),
+        ...(interrupted.length > 0 && { interrupted }),
         ...onlyProbedIn(times.services, healths),
         ...(outages.some((each) => wasOnlyProbed(state, each)) && { mayBeLonger: true }),
         ...(isFirst && explanation),
