@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { filesOf } from '../suites.ts';
 import { checkOut, commitNamed, commitToCompare, exit, git, PIN_FILE, REPOSITORY } from './checkout.ts';
-import { BASELINE_FILE, currentSchemas } from './schema-baseline.ts';
+import { ADDITIONS_FILE, changesSinceRelease } from './schema-baseline.ts';
 
 const HELP = `pnpm compare build [OPTION...] [COMMIT]: check that the working tree can share a cluster with COMMIT
 
@@ -13,7 +13,7 @@ safety data. The default is the commit in test/other-build/pinned-commit.
 
   --from SEED   The first random seed (default: the current time)
   --part N/M    Run the Nth of M parts of the tests, and every test that has changed since COMMIT
-  --accept      Compare nothing, and write the current schemas to the baseline
+  --accept      Compare nothing, and list the fields and messages that are new since the latest release
   --pin         Compare nothing, and make COMMIT the default (default: HEAD)
 
 Exit status: 0 the builds agree, 1 they differ or a test fails, 2 usage error, 3 the pinned commit is missing.
@@ -22,8 +22,7 @@ Exit status: 0 the builds agree, 1 they differ or a test fails, 2 usage error, 3
 const ADVICE = `
 If the builds differ, a cluster that has both would freeze.
 - If the difference is not intended, undo it. The cause is in crm/src/replicated, or in code that it calls.
-- Until 1.0 is released, commit the change, and run: pnpm compare build --pin
-- After 1.0, the change needs a feature level. See docs/internals/crm/feature-levels.md.`;
+- Otherwise the change needs a feature level. See docs/internals/crm/feature-levels.md.`;
 
 const SCENES = 'packages/simulator/test/replay/replay.test.ts';
 /** Each gets fresh seeds, besides the fully random clusters. */
@@ -83,8 +82,14 @@ function compareWith(commit: string, options: { readonly from: string; readonly 
   return exit(0, `The working tree derives the same safety data as ${commit}.`);
 }
 
+function acceptAdditions(): void {
+  const { breaks, additions } = changesSinceRelease();
+  if (breaks.length > 0) exit(1, `Data of the latest release would become invalid. Undo this:\n${breaks.join('\n')}`);
+  writeFileSync(ADDITIONS_FILE, additions);
+}
+
 const { values, positionals } = readOptions();
 if (values.help) exit(0, HELP);
-if (values.accept) writeFileSync(BASELINE_FILE, currentSchemas());
+if (values.accept) acceptAdditions();
 if (values.pin) writeFileSync(PIN_FILE, `${commitNamed(positionals[0] ?? 'HEAD')}\n`);
 if (!values.accept && !values.pin) compareWith(commitToCompare(positionals[0]), values);

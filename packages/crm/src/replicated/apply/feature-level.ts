@@ -13,7 +13,7 @@ import type { ClusterState } from '../state/cluster-state.ts';
 import type { Environment } from './context.ts';
 
 /** The highest feature level that this release supports. */
-export const FEATURE_LEVEL = 1;
+export const FEATURE_LEVEL = 2;
 
 /** The feature level that introduced each command. */
 const COMMAND_LEVELS: Readonly<Record<ClusterCommand['type'], number>> = {
