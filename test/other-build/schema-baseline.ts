@@ -8,6 +8,7 @@ import { ClusterState } from '../../packages/crm/src/replicated/state/cluster-st
 const RELEASED_FILE = join(import.meta.dirname, 'schemas.txt');
 /** The lines that the next release adds. */
 export const ADDITIONS_FILE = join(import.meta.dirname, 'schema-additions.txt');
+const ADDITIONS_HEADER = '# New since the latest release. Written by: pnpm compare build --accept';
 
 /** The parts of JSON Schema that the listing follows. It prints all other keywords, such as limits. */
 interface Schema {
@@ -60,7 +61,7 @@ export function compareSchemas(released: readonly string[], current: readonly st
     ...[...new Set(released).difference(new Set(current))].map((line) => `removed or changed: ${line}`),
     ...additions.filter((line) => isNewRequiredField(fieldOf(line))).map((line) => `new, but not optional: ${line}`),
   ];
-  return { breaks, additions: additions.map((line) => `${line}\n`).join('') };
+  return { breaks, additions: `${[ADDITIONS_HEADER, ...additions].join('\n')}\n` };
 }
 
 /** Compares the working tree with the latest release. `additions` is the content that {@link ADDITIONS_FILE} must have. */
