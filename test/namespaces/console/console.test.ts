@@ -207,15 +207,13 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     const apply = page.getByRole('button', { name: 'Apply' });
     // Make the configuration invalid in the editor. The console must show a validation error and refuse to apply it.
     await page.keyboard.press('End');
-    await page.keyboard.insertText(' nonsense');
+    await page.keyboard.type(' nonsense');
     await page.locator('.follows [role="alert"]').first().waitFor();
     expect(await apply.isDisabled()).toBe(true);
     await page.getByRole('button', { name: 'Discard changes' }).click();
     await text.focus();
     await page.keyboard.press('Control+End');
-    // Insert the text in one step. A pause between keystrokes would make the console preview a partial draft and
-    // briefly enable the Apply button.
-    await page.keyboard.insertText('\n# looked at in the browser');
+    await page.keyboard.type('\n# looked at in the browser');
     await page.getByLabel('Reason').fill('a note');
     await apply.and(page.locator(':enabled')).click();
     await expect.poll(version, { timeout: DEADLINE_MS }).not.toBe(before);
@@ -238,7 +236,7 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     await openScreen(page, 'configuration');
     await page.locator('.cm-content').focus();
     await page.keyboard.press('Control+Home');
-    await page.keyboard.insertText('# half a thought\n');
+    await page.keyboard.type('# half a thought\n');
     await openScreen(page, 'incidents');
     await openScreen(page, 'configuration');
     await page.locator('.cm-line', { hasText: '# half a thought' }).waitFor();
@@ -261,7 +259,7 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
       ['resources: { new: { agent: IPaddr2', 'ocf:heartbeat:IPaddr2'],
       [', parameters: { cidr', 'cidr_netmask'],
     ] as const) {
-      await page.keyboard.insertText(written);
+      await page.keyboard.type(written);
       await page.getByRole('option', { name: offered }).click();
     }
     await page.getByText('agent: ocf:heartbeat:IPaddr2, parameters: { cidr_netmask:').waitFor();

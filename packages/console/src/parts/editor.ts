@@ -8,8 +8,8 @@ import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirro
 import { yaml } from '@codemirror/lang-yaml';
 import { defaultHighlightStyle, HighlightStyle, indentOnInput, syntaxHighlighting } from '@codemirror/language';
 import { type Diagnostic, lintGutter, setDiagnostics } from '@codemirror/lint';
-import { unifiedMergeView } from '@codemirror/merge';
-import { EditorState } from '@codemirror/state';
+import { getOriginalDoc, originalDocChangeEffect, presentableDiff, unifiedMergeView } from '@codemirror/merge';
+import { ChangeSet, EditorState, type Text, Transaction } from '@codemirror/state';
 import {
   drawSelection,
   EditorView,
@@ -26,7 +26,10 @@ import { get } from '../session.ts';
 import { texts } from '../texts/index.ts';
 
 export interface Editor {
+  /** Replaces the text as an edit that the user can undo. */
   replace(text: string): void;
+  /** Shows `text` as a diff against a new `original`. Keeps the focus, the cursor and the undo history. */
+  rebase(original: string, text: string): void;
   /** Marks validation errors and warnings at their positions in the text. */
   mark(problems: readonly ConfigurationProblem[]): void;
   close(): void;
@@ -37,6 +40,9 @@ const SOURCES: OfferSources = {
   agents: () => get('agents'),
   manualOf: (agent) => get(`agents/${encodeURIComponent(agent)}`),
 };
+
+/** After this time, the comparison of two very different texts becomes coarse instead of blocking the page. */
+const DIFF_TIMEOUT_MS = 500;
 
 /** Matches a key, a value or an agent name. */
 const WORD = /[\w:.@-]*/;
@@ -123,9 +129,18 @@ const place = (state: EditorState, { line, column, severity, message, remedy }: 
   return { from: at, to: Math.max(at, to), severity, message: withoutCommandMarks(`${message} ${remedy}`) };
 };
 
+/** Returns small changes, because the cursor and the undo history lose their places inside a replaced range. */
+function changesTo(from: Text, text: string): ChangeSet {
+  const changes = presentableDiff(from.toString(), text, { timeout: DIFF_TIMEOUT_MS });
+  return ChangeSet.of(
+    changes.map(({ fromA, toA, fromB, toB }) => ({ from: fromA, to: toA, insert: text.slice(fromB, toB) })),
+    from.length,
+  );
+}
+
 /**
- * Opens an editor in `parent` that shows `text` as a diff against `original`. The callback receives the text initially
- * and after each change.
+ * Opens an editor in `parent` that shows `text` as a diff against `original`. The callback receives the text after each
+ * edit by the user. All texts have Unix line endings.
  */
 export function openEditor(
   parent: HTMLElement,
@@ -147,14 +162,16 @@ export function openEditor(
       yaml(),
       syntaxHighlighting(COLOURS),
       syntaxHighlighting(defaultHighlightStyle, { fallback: true }),
-      autocompletion({ override: [complete], icons: false }),
+      // With a selected offer, Enter at the end of a typed word would accept the offer instead of starting a line.
+      autocompletion({ override: [complete], icons: false, selectOnOpen: false }),
       lintGutter(),
       unifiedMergeView({ original, mergeControls: false, gutter: false }),
       keymap.of([...defaultKeymap, ...historyKeymap, indentWithTab]),
       EditorView.lineWrapping,
       EditorView.contentAttributes.of({ 'aria-label': texts().configuration.title }),
-      EditorView.updateListener.of(({ docChanged, state: next }) => {
-        if (docChanged) onChange(next.doc.toString());
+      EditorView.updateListener.of(({ transactions, state: next }) => {
+        if (transactions.some((each) => each.docChanged && !each.annotation(Transaction.remote)))
+          onChange(next.doc.toString());
       }),
       LOOK,
     ],
@@ -162,9 +179,18 @@ export function openEditor(
   const view = new EditorView({ state, parent: root, root });
   // Make the scrollable area focusable, so that it can be scrolled by keyboard without editing.
   view.scrollDOM.tabIndex = 0;
-  onChange(text);
   return {
     replace: (next) => view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: next } }),
+    rebase: (nextOriginal, next) => {
+      const changes = changesTo(view.state.doc, next);
+      view.dispatch({
+        changes,
+        // Lines that arrive at the cursor go before it, so that the user does not continue in the first of them.
+        selection: view.state.selection.map(changes, 1),
+        effects: originalDocChangeEffect(view.state, changesTo(getOriginalDoc(view.state), nextOriginal)),
+        annotations: [Transaction.remote.of(true), Transaction.addToHistory.of(false)],
+      });
+    },
     mark: (problems) =>
       view.dispatch(
         setDiagnostics(

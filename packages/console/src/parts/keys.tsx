@@ -14,9 +14,11 @@ const LETTERS: Readonly<Record<string, Screen>> = {
   h: 'health',
   a: 'admin',
 };
-const isTyping = (target: EventTarget | null): boolean =>
-  target instanceof HTMLElement &&
-  (target.isContentEditable || ['INPUT', 'SELECT', 'TEXTAREA'].includes(target.tagName));
+
+/** Reads the whole path, because the `target` of a key that is pressed in the editor is only the host of its shadow DOM. */
+const isTyping = (event: KeyboardEvent): boolean =>
+  event.isComposing ||
+  event.composedPath().some((each) => each instanceof Element && each.matches('input, select, textarea, .cm-editor'));
 
 export function Keys() {
   const t = texts().keys;
@@ -25,10 +27,11 @@ export function Keys() {
   useEffect(() => {
     let isGoing = false;
     const press = (event: KeyboardEvent): void => {
-      const { key, target } = event;
-      if (event.ctrlKey || event.metaKey || event.altKey || isTyping(target) || document.querySelector('dialog[open]'))
-        return;
+      const { key } = event;
       const screen = isGoing ? LETTERS[key] : undefined;
+      isGoing = false;
+      if (event.ctrlKey || event.metaKey || event.altKey || isTyping(event) || document.querySelector('dialog[open]'))
+        return;
       const menu = document.querySelector('.own[open]');
       isGoing = key === 'g';
       if (screen !== undefined) location.hash = linkTo(screen);

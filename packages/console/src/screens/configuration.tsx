@@ -11,7 +11,7 @@ import { Versions } from '../forms/versions.tsx';
 import { FormButton, mayConfigure } from '../parts/edit-buttons.tsx';
 import { type Editor, openEditor } from '../parts/editor.ts';
 import { untilAnswered } from '../parts/queries.ts';
-import { ApiError, get, post, session } from '../session.ts';
+import { ApiError, post, session } from '../session.ts';
 import { formTexts } from '../texts/forms.ts';
 import { texts } from '../texts/index.ts';
 
@@ -112,25 +112,44 @@ function Follows({ draft, version, plan, revert }: FollowsProperties) {
   );
 }
 
-export function ConfigurationScreen({ status }: { readonly status: StatusView }) {
-  const t = texts().configuration;
+/** Opens the editor once `current` has loaded, and keeps it open through later versions. */
+function useEditor(current: CurrentConfiguration | null) {
   const place = useRef<HTMLDivElement>(null);
   const editor = useRef<Editor | null>(null);
-  const [current, setCurrent] = useState<CurrentConfiguration | null>(null);
-  const draft = ownDraft();
-  const { version, author } = status.configuration;
-  const plan = usePlan(mayConfigure() ? draft?.text : undefined, status);
-  useEffect(() => {
-    get<CurrentConfiguration>('configuration').then(setCurrent, () => {});
-  }, [version]);
+  const shown = useRef(current);
   useEffect(() => {
     if (!current || !place.current) return;
-    // If another user applies a new version, keep the draft and diff it against that version.
+    shown.current = current;
     const text = ownDraft()?.text ?? current.document;
-    const own = openEditor(place.current, current.document, text, (written) => keep(written, current));
-    editor.current = own;
-    return () => own.close();
+    keep(text, current);
+    if (editor.current) editor.current.rebase(current.document, text);
+    else
+      editor.current = openEditor(place.current, current.document, text, (typed) =>
+        keep(typed, shown.current ?? current),
+      );
   }, [current]);
+  useEffect(() => () => editor.current?.close(), []);
+  return { place, editor };
+}
+
+/** Returns the current configuration, with the line endings of the editor. */
+function useCurrent(version: number): CurrentConfiguration | null {
+  const [current, setCurrent] = useState<CurrentConfiguration | null>(null);
+  const loaded = useLoaded<CurrentConfiguration>('configuration', version);
+  useEffect(() => {
+    if (loaded === null || loaded instanceof ApiError) return;
+    setCurrent({ ...loaded, document: loaded.document.replaceAll(/\r\n?/g, '\n') });
+  }, [loaded]);
+  return current;
+}
+
+export function ConfigurationScreen({ status }: { readonly status: StatusView }) {
+  const t = texts().configuration;
+  const { version, author } = status.configuration;
+  const current = useCurrent(version);
+  const { place, editor } = useEditor(current);
+  const draft = ownDraft();
+  const plan = usePlan(mayConfigure() ? draft?.text : undefined, status);
   useEffect(() => {
     editor.current?.mark(plan === null || plan instanceof ApiError ? [] : plan.check.problems);
   }, [plan, current]);

@@ -256,7 +256,7 @@ export const english = {
     versionLine: (version: number) => `Version ${version}`,
     take: 'Load into editor',
     required: 'required',
-    keys: 'Ctrl+Space completes keys, agents and parameters. Press Escape, then Tab, to leave the editor.',
+    keys: 'Ctrl+Space lists keys, agents and parameters; choose with ↓ and Enter. Press Escape, then Tab, to leave the editor.',
     interrupts: 'interrupts this instance',
     readOnly: 'Comments and inline secrets are hidden. Only an administrator can preview and apply changes.',
   },

@@ -253,7 +253,7 @@ export const japanese: Wording = {
     versionLine: (version) => `バージョン ${version}`,
     take: 'エディタに読み込む',
     required: '必須',
-    keys: 'Ctrl+Space でキー、エージェント、パラメータを補完します。Escape の後に Tab でエディタを抜けます。',
+    keys: 'Ctrl+Space でキー、エージェント、パラメータの候補を表示し、↓ と Enter で選択します。Escape の後に Tab でエディタを抜けます。',
     interrupts: 'このインスタンスは中断',
     readOnly: 'コメントと設定内のシークレットは表示されません。変更のプレビューと適用は管理者のみ実行できます。',
   },
