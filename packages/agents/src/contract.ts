@@ -8,6 +8,7 @@ import type { NyxError } from '@nyx/foundation';
 import type { AgentMetadata } from './core/agent-metadata.ts';
 import type { NeededProgram } from './core/host-needs.ts';
 import type { UnitHazard } from './core/unit-hazards.ts';
+import type { DatabaseContext } from './database/database-contract.ts';
 
 /** An agent action. Agents may advertise other actions, so the list is open. */
 export type OperationAction =
@@ -135,6 +136,8 @@ export interface OperationRequest {
   readonly notify?: NotifyContext;
   /** Set for a notification or a promotion of `ocf:linbit:drbd`. */
   readonly replica?: ReplicaContext;
+  /** Set for a replicated database. It is called when a run begins, because a recurring monitor outlasts its request. */
+  readonly database?: () => DatabaseContext;
   /** Set by the executor. A recurring monitor calls it while the resource is down for a restart or a package upgrade. */
   readonly onWait?: () => void;
 }
@@ -452,3 +455,4 @@ export interface AgentLogLine extends Pick<OperationRequest, 'resource' | 'actio
 export { serviceUnits } from './core/host-needs.ts';
 export { exposingIpmiParameters, IPMI_AGENTS } from './core/ipmi-password.ts';
 export { describeOcfExit } from './core/ocf-exit-code.ts';
+export type * from './database/database-contract.ts';

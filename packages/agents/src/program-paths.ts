@@ -2,6 +2,3 @@
 import { fileURLToPath } from 'node:url';
 
 export const CALL_IPMITOOL = fileURLToPath(new URL('../programs/call-ipmitool', import.meta.url));
-
-/** The directory of the OCF scripts that come with Nyx, such as `ocf:nyx:pgsqlms`. */
-export const NYX_OCF_SCRIPTS = fileURLToPath(new URL('../programs/ocf', import.meta.url));

@@ -57,7 +57,7 @@ const RESOURCE_AGENTS: Readonly<Record<string, HostNeeds>> = {
   'heartbeat:VirtualDomain': needs(['libvirt-guests'], ['virsh', 'libvirt-clients']),
   'heartbeat:vsftpd': needs(['vsftpd'], ['vsftpd', 'vsftpd']),
   'linbit:drbd': needs(['drbd'], ['drbdadm', 'drbd-utils']),
-  'nyx:mariadb': needs(['mariadb'], ['mariadbd', 'mariadb-server'], ['bc', 'bc']),
+  'nyx:mariadb': needs(['mariadb'], ['mariadbd', 'mariadb-server']),
   'nyx:pgsqlms': needs(['postgresql']),
   'nyx:redis': needs(['redis-server'], ['redis-server', 'redis-server']),
 };

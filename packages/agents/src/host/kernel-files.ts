@@ -11,7 +11,7 @@ import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 type KernelPath =
   | '/proc'
   | `/proc/${'drbd' | 'filesystems' | `net/${string}`}`
-  | `/proc/${number | 'self'}/${'stat' | 'status' | 'oom_score_adj' | 'mountinfo' | 'ns/pid' | `fd/${number}`}`
+  | `/proc/${number | 'self'}/${'stat' | 'status' | 'comm' | 'cwd' | 'oom_score_adj' | 'mountinfo' | 'ns/pid' | `fd/${number}`}`
   | `/sys/${string}`;
 
 function orElse<T>(read: () => T, missing: T): T {

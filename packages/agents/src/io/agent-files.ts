@@ -3,7 +3,6 @@ import { constants } from 'node:fs';
 import { access, readdir, readFile, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { t } from '@nyx/foundation';
-import { NYX_OCF_SCRIPTS } from '../program-paths.ts';
 import { agentBaseEnvironment } from './agent-environment.ts';
 
 /** The directory of LSB init scripts. */
@@ -48,10 +47,6 @@ async function firstExecutable(candidates: readonly AgentFile[], missing: string
   return { missing: reason };
 }
 
-/** Nyx's own scripts are installed with its programs. They use the OCF root to find the agents that they run. */
-const providerDirectory = (ocfRoot: string, provider: string): string =>
-  provider === NYX_PROVIDER ? NYX_OCF_SCRIPTS : join(ocfRoot, 'resource.d', provider);
-
 /** Returns the first executable for the OCF agent under `ocfRoots`, or the reason why none was found. */
 export const findOcfAgent = (
   ocfRoots: readonly string[],
@@ -59,7 +54,7 @@ export const findOcfAgent = (
   type: string,
 ): Promise<AgentFileOrMissing> =>
   firstExecutable(
-    ocfRoots.map((ocfRoot) => ({ path: join(providerDirectory(ocfRoot, provider), type), ocfRoot })),
+    ocfRoots.map((ocfRoot) => ({ path: join(ocfRoot, 'resource.d', provider, type), ocfRoot })),
     provider === NYX_PROVIDER
       ? t`Nyx has no agent ${type}`
       : t`the provider ${provider} has no agent ${type} under ${ocfRoots.join(', ')}`,
@@ -133,8 +128,8 @@ async function isExecutableFile(path: string): Promise<boolean> {
 export async function listOcfAgents(ocfRoots: readonly string[]): Promise<string[]> {
   const found = new Set<string>();
   for (const ocfRoot of ocfRoots) {
-    for (const provider of [NYX_PROVIDER, ...(await namesIn(join(ocfRoot, 'resource.d')))]) {
-      const directory = providerDirectory(ocfRoot, provider);
+    for (const provider of await namesIn(join(ocfRoot, 'resource.d'))) {
+      const directory = join(ocfRoot, 'resource.d', provider);
       for (const type of await namesIn(directory)) {
         if (await isExecutableFile(join(directory, type))) found.add(`ocf:${provider}:${type}`);
       }

@@ -9,7 +9,7 @@ import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { oneLine, printableOutput } from '../core/printable-text.ts';
 import { Unresponsive } from '../host/host-files.ts';
 import type { MountedDevices } from '../host/mounted-devices.ts';
-import { type OperationRun, type ResourceAgentClass, type RunOutcome, withoutRun } from './agent-class.ts';
+import { type OperationRun, type RunOutcome, withoutRun } from './agent-class.ts';
 import type { AgentLog } from './agent-log.ts';
 import { verifyWithCgroup } from './cgroup-verification.ts';
 import { Interrupted } from './host-commands.ts';
@@ -25,12 +25,14 @@ export function builtinClass(
   parts: AgentClassParts,
   devices: MountedDevices,
   log: AgentLog,
-): ResourceAgentClass {
+): { run(request: OperationRequest, agent?: BuiltinAgent): OperationRun } {
   const { clock } = parts.surroundings;
   const background: BackgroundPrograms = new Set();
-  const run = (request: OperationRequest): OperationRun => {
+  const run = (
+    request: OperationRequest,
+    agent = BUILTIN_AGENTS.get(request.agent) ?? BUILTIN_REPLACEMENTS.get(request.agent),
+  ): OperationRun => {
     const startedMs = clock.nowMs();
-    const agent = BUILTIN_AGENTS.get(request.agent) ?? BUILTIN_REPLACEMENTS.get(request.agent);
     assert(agent !== undefined, 'only built-in agents are given to this class');
     const programs = new RecordedPrograms(request, parts, background, log);
     const abort = new AbortController();

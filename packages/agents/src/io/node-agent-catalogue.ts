@@ -5,6 +5,7 @@ import type { AgentCatalogue, AgentHostState, HostUnit } from '../contract.ts';
 import type { AgentMetadata } from '../core/agent-metadata.ts';
 import { agentInstallCommand, type Distribution, distributionOf } from '../core/agent-packages.ts';
 import { hostNeeds } from '../core/host-needs.ts';
+import { DATABASE_DRIVERS } from '../database/drivers.ts';
 import {
   findFenceAgent,
   findOcfAgent,
@@ -38,7 +39,7 @@ export class NodeAgentCatalogue implements AgentCatalogue {
 
   async listResourceAgents(): Promise<readonly string[]> {
     const [programs, services] = await Promise.all([listOcfAgents(this.#ocfRoots), this.#services.list()]);
-    return [...new Set([...programs, ...BUILTIN_AGENTS.keys(), ...services])].sort();
+    return [...new Set([...programs, ...BUILTIN_AGENTS.keys(), ...DATABASE_DRIVERS.keys(), ...services])].sort();
   }
 
   listFenceAgents(): Promise<readonly string[]> {
@@ -48,7 +49,7 @@ export class NodeAgentCatalogue implements AgentCatalogue {
   async metadata(agent: string): Promise<AgentMetadata | NyxError> {
     const name = parseAgentName(agent);
     if (name instanceof NyxError) return this.#withNearest(agent, name);
-    const builtin = BUILTIN_AGENTS.get(agent);
+    const builtin = BUILTIN_AGENTS.get(agent) ?? DATABASE_DRIVERS.get(agent);
     if (builtin) return builtin.metadata;
     if (name.class !== 'ocf' && name.class !== 'fence') {
       const metadata = await this.#services.metadata(agent);
