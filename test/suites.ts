@@ -25,6 +25,8 @@ const SLOW: readonly string[] = [
   'packages/agents/test/builtin-parity.test.ts',
   'packages/import/test/conformance.test.ts',
   'packages/import/test/operations.test.ts',
+  // Runs real database servers.
+  'packages/agents/test/redis-driver.test.ts',
   // Slow because it first builds an installation.
   'packages/crm/test/query-worker/installed-worker.test.ts',
   // Every routine procedure runs in dozens of simulated clusters.

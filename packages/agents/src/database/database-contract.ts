@@ -62,6 +62,8 @@ export interface ReplicaFacts extends ServerFacts {
   readonly fault: ReplicationFault | null;
   /** The age of the oldest change that it knows of and has not applied, in whole seconds. */
   readonly lagSeconds: number;
+  /** Present while the server receives a full copy from the primary by itself. */
+  readonly copiedBytes?: number;
   /**
    * Present if the data has never been a primary or a replica in a cluster. Two such copies with the same `lineage` are
    * equal, or one `isCopy` of the other.
