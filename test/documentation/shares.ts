@@ -15,7 +15,7 @@ const SHARES = {
     /^nyxctl (setup web|invitation create|join \d|failover test|doctor|restart page|secret set (bmc|mattermost)|fence-device \w+ power-(primary|secondary) |alert add outages|resource add .* --group site|resource set site )/,
   joining: /^nyxctl (setup|join|node remove(?! nyx-third)|backup|restore)\b/,
   recipes:
-    /^nyxctl (\w+ (postgresql|mariadb|redis)\b|move (nfs|app|nightly)$|secret set (postgresql|mariadb|redis)|standby NODE --yes)/,
+    /^nyxctl (database |\w+ (postgresql|mariadb|redis)\b|move (nfs|app|nightly)$|secret set (postgresql|mariadb|redis)|standby NODE --yes)/,
   report: /^nyxctl (report\b|.* --report )/,
   troubleshooting: /^nyxctl logs RESOURCE/,
   tour: /./,

@@ -1,12 +1,11 @@
 /** Runs the commands of `docs/guides/witness.md` on three fresh hosts, without using their BMCs. */
-import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import type { StatusView } from '@nyx/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { ModelWatchdog } from '../../../tools/lab/controller/model-watchdog.ts';
 import { hasStoreProduct, StoreServer } from '../../../tools/lab/servers/store-server.ts';
 import { CLIENT_NAME } from '../../../tools/lab/topology.ts';
 import { Share } from '../../documentation/shares.ts';
+import { attachWatchdog } from '../support/host-watchdog.ts';
 import { installUnconfigured, untilStatus } from '../support/installed-hosts.ts';
 import { useHosts } from '../support/lab-fixture.ts';
 import { currentPackage, skipReasonForPackage } from '../support/nyx-package.ts';
@@ -23,24 +22,6 @@ const TIMEOUT = '--request-timeout 8s';
 const SECRET = '/etc/nyx/secrets/witness';
 const HAS_ADDRESS = 'ip address | grep -q 192.168.2.235/';
 
-/** Gives the host a model watchdog in this and every later boot. nyxd accepts one only if the lab's socket exists. */
-async function attachWatchdog(host: SystemdHost, shared: string, onReset: () => void): Promise<() => void> {
-  const name = `watchdog-${host.name}`;
-  execFileSync('mkfifo', [join(shared, name)]);
-  await host.must(`printf 'L /dev/watchdog - - - - /mnt/shared/${name}\\nf /run/nyx-lab/power/socket\\n' >/etc/tmpfiles.d/watchdog.conf
-    systemd-tmpfiles --create /etc/tmpfiles.d/watchdog.conf`);
-  const create = (): ModelWatchdog =>
-    new ModelWatchdog(join(shared, name), async () => {
-      onReset();
-      watchdog.close();
-      await host.powerOff();
-      watchdog = create();
-      host.powerOn();
-    });
-  let watchdog = create();
-  return () => watchdog.close();
-}
-
 describe.skipIf(!canMakeNodes || reason !== null)('the witness guide', () => {
   const site = useHosts(3);
   const resets: string[] = [];
@@ -55,7 +36,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the witness guide', () => {
     await third().until('systemctl is-system-running');
     await third().must(`dpkg --install '${currentPackage('nyx-witness')}'`);
     for (const host of [site().first, site().second])
-      closers.push(await attachWatchdog(host, site().shared, () => resets.push(host.name)));
+      closers.push((await attachWatchdog(host, site().shared, () => resets.push(host.name))).close);
   });
   afterAll(() => {
     for (const close of closers) close();

@@ -15,30 +15,16 @@ while read -r n && ask "SADD written $n" && ask 'WAIT 1 1000'; do echo "$n"; don
 
 export const redis: Database = {
   id: 'redis',
+  port: 6379,
+  directory: '/var/lib/redis',
+  pidFile: '/run/redis/redis-server.pid',
+  prepare: `echo ${PASSWORD} | nyxctl secret set redis`,
+  createTable: '',
   write: WRITE,
   read: `${CLIENT} -h ${SERVICE_ADDRESS} smembers written`,
-  kill: 'kill -KILL "$(cat /run/redis/redis-server.pid)"',
+  grow: (mebibytes) =>
+    `for n in $(seq ${mebibytes}); do head -c 1M /dev/urandom | ${CLIENT} -x set "ballast-$$-$n"; done`,
+  backup: `${CLIENT} --rdb /tmp/backup.rdb </dev/null >/dev/null 2>&1 &`,
   erase: 'rm -r /var/lib/redis/*',
-  directory: '/var/lib/redis',
   loseData: 'rm -rf /var/lib/redis/appendonlydir /var/lib/redis/dump.rdb',
-
-  sortKeyOf: (description) => (description === 'unused' ? '' : description),
-
-  async setUp(pair) {
-    for (const node of pair.nodes) await pair.runBlock(node, 'redis.conf');
-  },
-
-  async isReplicating(pair, { replica }) {
-    const info = await pair.ask(replica, `${CLIENT} info`);
-    const wanted = ['master_link_status:up', 'aof_rewrite_in_progress:0', 'aof_rewrite_scheduled:0'];
-    return wanted.every((line) => info.includes(line));
-  },
-
-  async switchOver(pair, { primary }) {
-    await pair.runLine(primary, 'nyxctl move redis');
-  },
-
-  async promoteStale(pair, replica) {
-    await pair.runBlock(replica, '--promotion');
-  },
 };

@@ -5,7 +5,8 @@ import { text } from 'node:stream/consumers';
 import { waitFor } from '../../../../tools/lab/deadline.ts';
 import { CLIENT_NAME } from '../../../../tools/lab/topology.ts';
 import type { HostSite } from '../../host-site.ts';
-import { type Database, RECOVERY_DEADLINE_MS } from './database.ts';
+import type { Database } from './database.ts';
+import { RECOVERY_DEADLINE_MS } from './pair.ts';
 
 /**
  * Opens a connection for five writes every 0.2 s, without waiting for earlier connections. A connection that hangs on a
@@ -32,13 +33,16 @@ export interface Tally {
 export class Writer {
   readonly #site: HostSite;
   readonly #database: Database;
+  readonly #describe: () => Promise<string>;
   readonly #acknowledged: number[] = [];
+  #forgotten = 0;
   #tallied = 0;
   #lastAtMs: number | null = null;
   #pauseMs = 0;
 
-  /** The client ends with the site. */
-  constructor(site: HostSite, database: Database) {
+  /** The client ends with the site. `describe` explains a wait that has timed out. */
+  constructor(site: HostSite, database: Database, describe: () => Promise<string>) {
+    this.#describe = describe;
     this.#site = site;
     this.#database = database;
     createInterface({ input: this.#outputOf(LOOP, database.write) }).on('line', (line) => this.#record(Number(line)));
@@ -62,7 +66,17 @@ export class Writer {
   /** Waits until the database has acknowledged further writes. */
   async untilProgress(): Promise<void> {
     const wanted = this.#acknowledged.length + PROGRESS_WRITES;
-    await waitFor('acknowledged writes', RECOVERY_DEADLINE_MS, () => this.#acknowledged.length >= wanted);
+    await waitFor(
+      'acknowledged writes',
+      RECOVERY_DEADLINE_MS,
+      () => this.#acknowledged.length >= wanted,
+      this.#describe,
+    );
+  }
+
+  /** Gives up the writes that have been acknowledged so far. */
+  forgetWrites(): void {
+    this.#forgotten = this.#acknowledged.length;
   }
 
   /** Waits for further writes, and then compares all acknowledged writes with the content of the database. */
@@ -73,6 +87,6 @@ export class Writer {
     this.#tallied = expected.length;
     this.#pauseMs = 0;
     const stored = new Set((await text(this.#outputOf(this.#database.read))).split('\n').map(Number));
-    return { ...counts, lost: expected.filter((number) => !stored.has(number)) };
+    return { ...counts, lost: expected.slice(this.#forgotten).filter((number) => !stored.has(number)) };
   }
 }

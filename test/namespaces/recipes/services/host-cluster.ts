@@ -9,12 +9,14 @@ import { type Cluster, writeCommand } from './service.ts';
 
 const LOGIN = `username: ${BMC_USER.user}, password: { secret: bmc }, lanplus: 1, cipher: 3`;
 
-/** With this timing, a busy machine does not make a host look dead. */
-const CONFIGURATION = `cluster: site
+const NODES = `cluster: site
 nodes:
   nyx-primary: { id: 1, links: [10.0.1.1, 10.77.1.1] }
   nyx-secondary: { id: 2, links: [10.0.1.2, 10.77.1.2] }
-timing: vm
+`;
+
+/** With this timing, a busy machine does not make a host look dead. */
+const FENCE_DEVICES = `timing: vm
 fencing:
   power-primary: { agent: fence_ipmilan, targets: [nyx-primary], parameters: { ip: 10.0.9.1, ${LOGIN} } }
   power-secondary: { agent: fence_ipmilan, targets: [nyx-secondary], parameters: { ip: 10.0.9.2, ${LOGIN} } }
@@ -46,10 +48,12 @@ export async function installSoftware({ hosts }: HostSite, { installation }: Rec
 }
 
 /** Returns the major and minor number of a loop device that lasts for the current test. */
-function createDisk(directory: string): string {
+export function createDisk(directory: string, mebibytes = 64): string {
   const run = (script: string): string =>
     execFileSync('sh', ['-ec', script], { cwd: directory, encoding: 'utf8' }).trim();
-  const device = run('truncate -s 64M disk; mkfs.ext4 -q disk; losetup --find --show disk');
+  const device = run(
+    `disk=$(mktemp -p .); truncate -s ${mebibytes}M $disk; mkfs.ext4 -q $disk; losetup --find --show $disk`,
+  );
   onTestFinished(() => void run(`losetup --detach ${device}`));
   return run(`stat -c '%Hr %Lr' ${device}`);
 }
@@ -59,8 +63,16 @@ export function startOnSharedDisk(site: HostSite): Promise<Cluster<SystemdHost>>
   return startOnHosts(site, DATA_FILES, `mknod /var/disk b ${createDisk(site.shared)}`);
 }
 
-/** `resources` is appended to the configuration. Each host runs the commands `prepare` before Nyx starts. */
-export async function startOnHosts(site: HostSite, resources: string, prepare: string): Promise<Cluster<SystemdHost>> {
+/**
+ * `resources` is appended to the configuration. Each host runs the commands `prepare` before Nyx starts. `protect` runs on
+ * the booted hosts, and returns the sections that take the place of the fence devices.
+ */
+export async function startOnHosts(
+  site: HostSite,
+  resources: string,
+  prepare: string,
+  protect = async () => FENCE_DEVICES,
+): Promise<Cluster<SystemdHost>> {
   // The bundles of this test run save the build of a package. Their launchers name the directory that they were built in.
   const copy = `set -e; cd '${inject('installed')}/../..'
     cp -r usr/lib usr/sbin /usr; cp -r lib/systemd /lib/; sed -i "s#'$PWD'##g" /usr/sbin/nyxd /usr/sbin/nyxctl`;
@@ -74,7 +86,7 @@ export async function startOnHosts(site: HostSite, resources: string, prepare: s
     ${prepare}
     install -d -m 700 /etc/nyx/secrets; cp -p /mnt/shared/cluster.key /etc/nyx
     ${writeCommand('/etc/nyx/secrets/bmc', BMC_USER.password, '600')}
-    ${writeCommand('/etc/nyx/nyx.yaml', CONFIGURATION + resources)}
+    ${writeCommand('/etc/nyx/nyx.yaml', NODES + (await protect()) + resources)}
     ${writeCommand('/etc/systemd/system/nyxd.service.d/hold.conf', HOLD_DROP_IN)}
     systemctl enable --now nyxd`;
   await Promise.all(site.hosts.map((host) => host.must(install)));
