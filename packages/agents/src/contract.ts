@@ -137,7 +137,7 @@ export interface OperationRequest {
   /** Set for a notification or a promotion of `ocf:linbit:drbd`. */
   readonly replica?: ReplicaContext;
   /** Set for a replicated database. It is called when a run begins, because a recurring monitor outlasts its request. */
-  readonly database?: () => DatabaseContext;
+  readonly database?: () => DatabaseContext | null;
   /** Set by the executor. A recurring monitor calls it while the resource is down for a restart or a package upgrade. */
   readonly onWait?: () => void;
 }

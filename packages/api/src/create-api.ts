@@ -18,6 +18,7 @@ import { acknowledgmentRoutes } from './routes/acknowledgment-routes.ts';
 import { auditRoutes } from './routes/audit-routes.ts';
 import { certificateRoutes } from './routes/certificate-routes.ts';
 import { configurationRoutes } from './routes/configuration-routes.ts';
+import { databaseRoutes } from './routes/database-routes.ts';
 import { doctorRoutes } from './routes/doctor-routes.ts';
 import { drbdRoutes } from './routes/drbd-routes.ts';
 import { entryRoutes } from './routes/entry-routes.ts';
@@ -78,6 +79,8 @@ const SHARED_SCHEMAS = [
   contract.TakeoverGap,
   contract.FencingStatus,
   contract.ReplicaStatus,
+  contract.DatabaseCopyStatus,
+  contract.DatabaseStatus,
   contract.FailureStatus,
   contract.Override,
   contract.RingView,
@@ -133,6 +136,7 @@ const ROUTE_PLUGINS = [
   nodeRoutes,
   recoveryRoutes,
   dataRecoveryRoutes,
+  databaseRoutes,
   doctorRoutes,
   reportRoutes,
   agentRoutes,

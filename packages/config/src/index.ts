@@ -106,6 +106,13 @@ export { changedNodeIds, keepsLinks, type LocalPart, localDifferences, mayFollow
 export { type LocalSettings, settingsOfNode } from './model/local-settings.ts';
 export { bansOn, isExcludedFrom, isNeverProbedOn, locationsOf } from './model/node-exclusion.ts';
 export { type Replacements, replacementsBetween } from './model/replacements.ts';
+export {
+  type DatabaseKind,
+  databaseNamed,
+  databasePeer,
+  type ReplicatedDatabase,
+  replicatedDatabases,
+} from './model/replicated-databases.ts';
 export type { ReplicatedDisk } from './model/replicated-disks.ts';
 export {
   DRBD_AGENT,

@@ -52,6 +52,7 @@ export const picture = (change: Partial<StatusView> = {}): StatusView => ({
   nodes: [node('alpha', 1), node('beta', 2)],
   resources: [resource('disk'), resource('web')],
   replicas: [],
+  databases: [],
   takeoverGaps: [],
   lastFailoverTest: null,
   failures: [],

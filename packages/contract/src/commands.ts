@@ -8,6 +8,7 @@
  */
 
 import { type Static, Type } from 'typebox';
+import { DatabaseCommand } from './database-status.ts';
 import { FailoverStep } from './failover-step.ts';
 import { GrantCommand } from './grants.ts';
 import { Closed, Named, Nullable } from './schema-vocabulary.ts';
@@ -221,6 +222,7 @@ export const ClusterCommand = Type.Union(
     EndSessions,
     SetRole,
     ...GrantCommand.anyOf,
+    ...DatabaseCommand.anyOf,
   ],
   { $id: 'ClusterCommand' },
 );

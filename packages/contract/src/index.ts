@@ -5,6 +5,7 @@ export * from './commands.ts';
 export { ConfigurationCheck, ConfigurationProblem } from './configuration-check.ts';
 export { ConfigurationRevision, RevisionWithDocument } from './configuration-history.ts';
 export { CommandPlan, CommandRefusals, ConfigurationPlan } from './configuration-plan.ts';
+export { DatabaseCopyStatus, DatabaseStatus } from './database-status.ts';
 export * from './drbd-layout.ts';
 export * from './entry-change.ts';
 export {

@@ -6,6 +6,7 @@
  */
 
 import { type Static, Type } from 'typebox';
+import { DatabaseStatus } from './database-status.ts';
 import { Override } from './overrides.ts';
 import { Closed, Named, Nullable, Ref } from './schema-vocabulary.ts';
 import { ClusterVerdict, ServiceStatus } from './verdict.ts';
@@ -414,6 +415,9 @@ export const StatusView = Named('StatusView', {
   resources: Type.Array(Ref(ResourceStatus)),
   replicas: Type.Array(Ref(ReplicaStatus), {
     description: 'The state of each replicated disk on each present node.',
+  }),
+  databases: Type.Array(Ref(DatabaseStatus), {
+    description: 'The copies of each replicated database. Empty while a node works at feature level 1.',
   }),
   takeoverGaps: Nullable(
     Type.Array(Ref(TakeoverGap), {

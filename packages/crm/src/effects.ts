@@ -1,6 +1,15 @@
 /** The options and inputs of the manager's core, and the effects that each step returns for the shell to carry out. */
 
-import type { AlertPayload, Implementation, OperationStatus } from '@nyx/agents/contract';
+import type {
+  AlertPayload,
+  DatabaseContext,
+  DatabaseFacts,
+  DatabaseOrder,
+  Implementation,
+  OperationStatus,
+  OrderEnd,
+  RebuildProgress,
+} from '@nyx/agents/contract';
 import type { DeviceUse, NeededSecret, WitnessLocation } from '@nyx/config';
 import type {
   ClusterCommand,
@@ -194,6 +203,7 @@ export type InputBody =
   | { readonly type: 'keys'; readonly keys: string[]; readonly retiredKeys: string[] }
   | ({ readonly type: 'client-probe' } & ProbeChange)
   | { readonly type: 'pacemaker-handlers'; readonly handlers: PacemakerHandler[] }
+  | { readonly type: 'database'; readonly resource: string; readonly event: DatabaseEvent }
   | { readonly type: 'copies'; readonly copies: readonly ReplicatedCopy[] }
   /**
    * This node's configuration file was written. The digest is empty if the file is not a valid configuration. `differs`:
@@ -334,6 +344,18 @@ export interface AlertEffect {
  * the disk before any message in `send` leaves. If other members rely on a write, an input reports its completion, and
  * only then does the core send the confirming message.
  */
+/** What the driver of a database reports. The facts after an operation or an order come before its result. */
+export type DatabaseEvent =
+  | { readonly type: 'facts'; readonly facts: DatabaseFacts }
+  | { readonly type: 'progress'; readonly progress: RebuildProgress }
+  | { readonly type: 'order-ended'; readonly order: DatabaseOrder; readonly end: OrderEnd };
+
+export interface DatabaseWork {
+  readonly resource: string;
+  readonly order: DatabaseOrder;
+  readonly context: DatabaseContext;
+}
+
 export interface Effects {
   /** Each must be stored, or its file removed, before any other effect. */
   readonly checkpoint: CheckpointWrite[];
@@ -341,6 +363,7 @@ export interface Effects {
   readonly send: MessageBody[];
   readonly timers: TimerEffect[];
   readonly agents: AgentWork[];
+  readonly databases: DatabaseWork[];
   readonly witness: WitnessWork[];
   /** Incarnations to report to the ring as fenced. */
   readonly fenced: { readonly id: number; readonly incarnation: number }[];
@@ -382,6 +405,7 @@ export const noEffects = (): Effects => ({
   send: [],
   timers: [],
   agents: [],
+  databases: [],
   witness: [],
   fenced: [],
   evicted: [],

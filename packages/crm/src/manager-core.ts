@@ -4,6 +4,7 @@
  * decisions) and the submissions (commands). It is synchronous and deterministic: equal inputs give equal effects.
  */
 
+import type { DatabaseContext } from '@nyx/agents/contract';
 import type { ClusterConfiguration } from '@nyx/config';
 import type { ClusterCommand, CommandOutcome, Recovery, StatusView, TrendSample } from '@nyx/contract';
 import { forAnyReader } from '@nyx/foundation';
@@ -19,6 +20,7 @@ import { Bootstrapper } from './member/bootstrapper.ts';
 import { Checkpoint } from './member/checkpoint/checkpoint.ts';
 import { WriteHold } from './member/checkpoint/write-hold.ts';
 import { ClusterClock } from './member/cluster-clock.ts';
+import { DatabaseHandler } from './member/databases/database-handler.ts';
 import { DiskHandler, requestSecretCheck } from './member/disk-handler.ts';
 import { type DryRunBasis, dryRunBasisOf } from './member/dry-run.ts';
 import { FitnessTests } from './member/fitness-tests.ts';
@@ -64,6 +66,7 @@ export class ManagerCore {
   readonly #alerting: Alerting;
   readonly #probeDetails = new OwnProbeDetails();
   readonly #localWork: LocalWorkHandler;
+  readonly #databases: DatabaseHandler;
   readonly #disk: DiskHandler;
   readonly #localRole = new LocalRole(this.#controller.power);
   readonly #bootstrapper = new Bootstrapper();
@@ -127,6 +130,15 @@ export class ManagerCore {
       isSwept: () => this.#reports.isSwept,
       mayExit: () => !this.#owesPowerOn,
     });
+    this.#databases = new DatabaseHandler({
+      self: options.self.name,
+      startId: options.startId,
+      replica: this.#replica,
+      mayCommit: () =>
+        this.mayStartNewResources && may({ ...this.#memberView(), isFrozen: this.#freeze.isFrozen }, 'commit'),
+      submit: (commandId, command) =>
+        this.#submit({ type: 'submit', commandId, command, requester: { by: options.self.name, reason: '' } }),
+    });
     this.#reportedSeq = reportingOf(this.#replica.state).lastSeq;
   }
 
@@ -145,6 +157,7 @@ export class ManagerCore {
         if (this.#witness.take(input, this.#effects)) this.#noteChange();
       });
     });
+    this.#replica.integrity.guard('keeping the databases', () => this.#databases.finishStep(input, this.#effects));
     this.#replica.integrity.guard('shutting down', () => this.#shutdown.finishStep(input, this.#effects));
     this.#replica.integrity.guard('preparing for a restart', () => {
       const conditions = {
@@ -281,6 +294,7 @@ export class ManagerCore {
         return this.#ring.noteUnreadable(this.#replica.nameOf(input.node), input.reason, this.#effects);
       case 'unsent':
         return this.#unsent.take(input, this.#options.self.name, this.#effects);
+      case 'database':
       case 'witness-answer':
       case 'launch-tested':
       case 'exited-found':
@@ -516,6 +530,11 @@ export class ManagerCore {
       isFrozen: this.#freeze.isFrozen,
       idPrefix: `${this.#options.self.name}-${this.#options.startId}`,
     };
+  }
+
+  /** What the driver of a database must know for an operation, or `null` if the resource instance is no database. */
+  databaseContext(resource: string): DatabaseContext | null {
+    return this.#databases.contextOf(resource);
   }
 
   /** Runs the planner and discards the result; see `dc/controller.ts`. */

@@ -120,6 +120,7 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
     broadcast: (text) => broadcast(text, log),
     openWitness: openWitnessPort,
     replication: disks,
+    databases: agents.databases,
     clients: new ClientWatch(),
     stateDirectory: managerStateIn(stateDirectory),
     runDirectory,

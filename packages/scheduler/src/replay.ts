@@ -4,7 +4,7 @@
  */
 
 export { forgetFailures, isRepeated, recordResult } from './history/record-result.ts';
-export { changesResource, isHardError, judgeResult, NYX_EXIT, OCF, plainExitCode } from './history/result-meaning.ts';
+export { changesResource, isHardError, judgeResult, NEEDS_COPY, OCF, plainExitCode } from './history/result-meaning.ts';
 export { resultWords } from './history/result-words.ts';
 export { hasSurelyStopped } from './history/surely-stopped.ts';
 export { GENERATED } from './model/generated-constraints.ts';

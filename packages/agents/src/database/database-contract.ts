@@ -62,6 +62,8 @@ export interface ReplicaFacts extends ServerFacts {
   readonly fault: ReplicationFault | null;
   /** The age of the oldest change that it knows of and has not applied, in whole seconds. */
   readonly lagSeconds: number;
+  /** It was demoted with acknowledged writes that its replica has not confirmed. Only Redis replies before it replicates. */
+  readonly isAhead?: boolean;
   /** Present while the server receives a full copy from the primary by itself. */
   readonly copiedBytes?: number;
   /**

@@ -178,8 +178,11 @@ export class LocalDatabase {
 
   /** The cluster has decided by an earlier report, so this checks the copy again, before and after the wait. */
   async #promote(call: DriverCall): Promise<BuiltinAnswer> {
-    if ((await this.#checkPromotion(call)).role === 'primary') return SUCCESS;
-    await this.#server.applyReceived(call);
+    const facts = await this.#checkPromotion(call);
+    if (facts.role !== 'replica') return SUCCESS;
+    // An operator who has made this copy the primary has given up what it cannot apply.
+    const isChosen = call.promotable?.data !== undefined && call.promotable.run === undefined;
+    if (!isChosen || facts.fault?.kind !== 'apply') await this.#server.applyReceived(call);
     await this.#checkPromotion(call);
     await markPromotion(await this.#server.layout(), call.signal);
     await this.#server.promote(call);

@@ -89,6 +89,8 @@ export const ROUTE_TABLE: Readonly<Record<string, Access>> = {
   'POST /api/v1/nodes/:name/power-on': 'administrator',
   'POST /api/v1/recovery': 'administrator',
   'POST /api/v1/recovery/local-data': 'administrator',
+  'POST /api/v1/databases/:id/promote': 'administrator',
+  'POST /api/v1/databases/:id/rebuild': 'administrator',
   'POST /api/v1/nodes/:name/fence-measurement': 'administrator',
   'POST /api/v1/nodes/:name/failover-test': 'administrator',
   'PUT /api/v1/nodes/:name/failover-test/result': 'administrator',

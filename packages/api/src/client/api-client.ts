@@ -150,6 +150,9 @@ export interface ApiClient {
   recover(confirm: readonly string[], wait: Wait | null): Promise<CommandAnswer>;
   /** Continues with this node's data of the DRBD volumes `resources`. Newer writes on the nodes in `confirm` are lost. */
   useLocalData(resources: readonly string[], confirm: readonly string[], wait: Wait | null): Promise<CommandAnswer>;
+  promoteDatabase(id: string, node: string, acceptDataLoss: boolean, wait: Wait | null): Promise<CommandAnswer>;
+  /** Only requests the rebuild. The status shows its progress. */
+  rebuildDatabase(id: string, node: string): Promise<CommandAnswer>;
   /** Turns maintenance mode on or off for the given nodes and resources, or for the whole cluster if none are given. */
   maintenance(
     change: { readonly on: boolean; readonly nodes: readonly string[]; readonly resources: readonly string[] },
@@ -524,6 +527,9 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
     recovery: () => ask('/api/v1/recovery'),
     ...inspectionCalls(question),
     useLocalData: (resources, confirm, wait) => change('/api/v1/recovery/local-data', { resources, confirm }, wait),
+    promoteDatabase: (id, node, acceptDataLoss, wait) =>
+      change(`/api/v1/databases/${encodeURIComponent(id)}/promote`, { node, acceptDataLoss }, wait),
+    rebuildDatabase: (id, node) => change(`/api/v1/databases/${encodeURIComponent(id)}/rebuild`, { node }, null),
     recover: (confirm, wait) => change('/api/v1/recovery', { confirm }, wait),
     maintenance: (body, wait) => change('/api/v1/maintenance', body, wait),
     hold: (verb, resource, wait) => change(`/api/v1/resources/${segment(resource)}/${verb}`, undefined, wait),

@@ -254,6 +254,27 @@ function serviceMetrics({ nodes, services, verdict, quorum, dc }: StatusView): s
 }
 
 /** The data from which the metrics are computed. */
+function databaseMetrics({ databases }: StatusView): string[] {
+  if (databases.length === 0) return [];
+  const replicas = databases.flatMap(({ resource, copies }) =>
+    copies.flatMap((copy) => (copy.state === 'primary' ? [] : { labels: { resource, node: copy.node }, ...copy })),
+  );
+  return [
+    family(
+      'nyx_database_replica_current',
+      'gauge',
+      '1 if the replica of a database has every acknowledged write and can take over; 0 otherwise.',
+      replicas.map(({ labels, state }) => [labels, Number(state === 'current')]),
+    ),
+    family(
+      'nyx_database_replica_lag_seconds',
+      'gauge',
+      'The age of the oldest change that the replica has not applied; NaN while it does not replicate.',
+      replicas.map(({ labels, lagSeconds, error }) => [labels, (error === null ? lagSeconds : null) ?? Number.NaN]),
+    ),
+  ];
+}
+
 export interface MetricsInput {
   readonly status: StatusView;
   readonly monitoring: MonitoringView;
@@ -275,6 +296,7 @@ export function formatMetrics(input: MetricsInput): string {
     ...clusterMetrics(status),
     ...serviceMetrics(status),
     ...memberMetrics(status, states),
+    ...databaseMetrics(status),
     ...linkMetrics(status),
     ...fencingMetrics(status),
     ...(status.witness ? witnessMetrics(status.witness) : []),

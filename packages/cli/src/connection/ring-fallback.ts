@@ -111,6 +111,7 @@ export function statusOfRing(ring: RingStatus, error: NyxError, at: string): Sta
     nodes: nodesOf(ring),
     resources: [],
     replicas: [],
+    databases: [],
     takeoverGaps: null,
     lastFailoverTest: null,
     failures: [],

@@ -230,6 +230,7 @@ function assumedStatus(status: StatusView, { placements, lostNodes }: WhatIfAnsw
     }),
     // The state of replication and the next takeover are not predicted, and the current ones would be wrong.
     replicas: [],
+    databases: [],
     services: [],
   };
 }

@@ -25,6 +25,7 @@ import type { ServiceIncident } from '../replicated/messages/alert-messages.ts';
 import type { PrimitiveActivity } from '../replicated/model/activity.ts';
 import { isFault, originOf, unfitSeq } from '../replicated/reporting/causes.ts';
 import { entriesAbout, entriesOfKind, findEntry, reportingOf, seqAt } from '../replicated/reporting/journal.ts';
+import { waitingCommits } from '../replicated/rules/database-copies.ts';
 import { awaitsProbe } from '../replicated/rules/discovery.ts';
 import { peerWaitOf } from '../replicated/rules/peer-wait.ts';
 import { isCatchingUpUncertain } from '../replicated/rules/safety.ts';
@@ -449,7 +450,9 @@ function assessMember(
   const mustBePromoted = placed.clone?.promotion != null && placed.meta.targetRole === 'Started';
   const isHealthy = ({ role, failure }: PrimitiveActivity['instances'][number]): boolean =>
     (failure === null || failure.ignored) && (!mustBePromoted || role === 'Promoted');
-  const frozen = placed.clone && suspendedVolume(state, configuration, topLevelOf(placed));
+  const frozen =
+    placed.clone &&
+    (suspendedVolume(state, configuration, topLevelOf(placed)) ?? waitingCommits(view, topLevelOf(placed)));
   // Every loss of a peer briefly freezes the disk by design, so the outage gets the longer grace period of a planned
   // one.
   if (frozen) {

@@ -20,7 +20,7 @@ import { isOnline } from '../replicated/machines/node-machine.ts';
 import type { Successor } from '../replicated/messages/alert-messages.ts';
 import { votesOf, wouldHaveQuorum } from '../replicated/rules/authority.ts';
 import { isDurable } from '../replicated/rules/durability.ts';
-import { unpromotableVolumes } from '../replicated/rules/unpromotable-volumes.ts';
+import { unpromotableCopies } from '../replicated/rules/unpromotable-volumes.ts';
 import { isUnreachableForClients } from '../replicated/state/agent-attributes.ts';
 import { type ConfiguredState, findNode, onlineNames } from '../replicated/state/cluster-state.ts';
 import { effectiveOverrides } from '../replicated/state/overrides.ts';
@@ -89,7 +89,9 @@ export function takeoverGap(view: TakeoverView, model: ClusterModel, plan: Sched
     ...(uncertain.length > 0 && { uncertain: topsOf(configuration, uncertain) }),
   });
   const { demoted } = endedResources(plan, best, new Set([node]), configuration);
-  const unfit = unpromotableVolumes(view.state, configuration).find(({ primitive }) => demoted.includes(primitive));
+  const unfit = unpromotableCopies(view.state, configuration).find(
+    (copy) => copy.node !== node && demoted.includes(copy.primitive),
+  );
   if (unfit) return certainGap({ cause: 'replica', why: unfit.why });
   const known = placementObstacle(view, best, node, ended);
   if (known) return certainGap(known);

@@ -159,6 +159,10 @@ function tiesByCode(entry: StoredEntry): readonly ConditionTie[] {
     case 'promotion-claimed':
     case 'promotion-released':
     case 'local-data-chosen':
+    case 'database-alone':
+    case 'database-replica-connected':
+    case 'database-replica-current':
+    case 'database-primary-chosen':
       return [tie('follows', MEMBERSHIP, AFTERMATH_MS)];
     default:
       if (isClusterRestart(entry)) return [tie('mentions', MEMBERSHIP)];

@@ -4,6 +4,7 @@
  */
 
 import { join } from 'node:path';
+import type { DatabasePort } from '@nyx/agents/contract';
 import type { ClusterConfiguration, KnownAgents } from '@nyx/config';
 import type {
   ClusterCommand,
@@ -36,7 +37,7 @@ import { forAnyReader, type MonotonicClock, NyxError, t, type WallClock } from '
 import type { RingClient } from '@nyx/membership/client';
 import { type ClusterModel, schedule } from '@nyx/scheduler';
 import type { ProgramAnswer, ProgramCall } from '../agent-programs/program-call.ts';
-import type { Effects, InputBody } from '../effects.ts';
+import type { DatabaseWork, Effects, InputBody } from '../effects.ts';
 import { cachingEnvironment, Readings } from '../environment.ts';
 import { clusterHistory } from '../history/cluster-history.ts';
 import { ManagerCore } from '../manager-core.ts';
@@ -89,6 +90,7 @@ export interface ManagerOptions extends AgentRunnerPorts, WitnessRunnerPorts, Or
   readonly alerts: AlertPort;
   readonly network: NetworkEvidencePort;
   readonly replication: ReplicationPort;
+  readonly databases: DatabasePort;
   readonly clients: ClientPort;
   readonly clock: MonotonicClock;
   readonly wallClock: WallClock;
@@ -217,7 +219,8 @@ class Manager implements RunningManager {
     this.#disk = new DiskWriter(store, feed, options.log);
     const heardMsAgo = (name: string): Promise<number | null> => this.#session.heardMsAgo(name);
     const replicaOf = (resource: string) => this.#promotionClaims.replicaOf(resource);
-    this.#agents = new AgentRunner({ ...options, heardMsAgo, replicaOf }, identity, feed, options.log);
+    const databaseOf = (resource: string) => this.#core.databaseContext(resource);
+    this.#agents = new AgentRunner({ ...options, heardMsAgo, replicaOf, databaseOf }, identity, feed, options.log);
     this.#witness = new WitnessRunner(options, feed);
     const submit = this.submit.bind(this);
     this.#promotionClaims = new PromotionClaims({ ...options, self: identity.name, core: this.#core, submit });
@@ -258,6 +261,11 @@ class Manager implements RunningManager {
     this.#options.clients.listen({
       onChange: (change) => this.#feed({ type: 'client-probe', ...change }),
       recoveredMs: (service) => this.#core.recoveredMs(service),
+    });
+    this.#options.databases.listen({
+      onFacts: (resource, facts) => this.#feed({ type: 'database', resource, event: { type: 'facts', facts } }),
+      onProgress: (resource, progress) =>
+        this.#feed({ type: 'database', resource, event: { type: 'progress', progress } }),
     });
     const { node, network, stateDirectory, runDirectory } = this.#options;
     network.watchConflicts((conflicts) => {
@@ -315,6 +323,7 @@ class Manager implements RunningManager {
     for (const work of effects.agents) this.#services.noteWork(work, this.#options.clock.nowMs());
     this.#agents.setObserving(this.#core.configuration?.observing !== undefined);
     for (const work of effects.agents) this.#agents.carryOut(work);
+    for (const work of effects.databases) void this.#orderDatabase(work);
     for (const { id, incarnation } of effects.fenced) void this.#session.reportFenced(id, incarnation);
     for (const { id, incarnation } of effects.evicted) void this.#session.giveUp(id, incarnation);
     if (effects.endWaitForAll) void this.#session.endWaitForAll();
@@ -335,6 +344,11 @@ class Manager implements RunningManager {
     if (effects.uncleanExit !== null) this.#finish({ kind: 'unclean', reason: effects.uncleanExit });
     if (effects.restart !== null) this.#finish({ kind: 'restart', reason: effects.restart });
     for (const input of unsent) this.#feed(input);
+  }
+
+  async #orderDatabase({ resource, order, context }: DatabaseWork): Promise<void> {
+    const end = await this.#options.databases.carryOut(resource, order, context);
+    this.#feed({ type: 'database', resource, event: { type: 'order-ended', order, end } });
   }
 
   #publish(entry: JournalEntry): void {

@@ -3,7 +3,13 @@
  * are resolved just before use. An operation that does not reach its agent ends as `not-launched`, never as a failure.
  */
 
-import type { OperationRequest, OperationResult, RecurringReport, ReplicaContext } from '@nyx/agents/contract';
+import type {
+  DatabaseContext,
+  OperationRequest,
+  OperationResult,
+  RecurringReport,
+  ReplicaContext,
+} from '@nyx/agents/contract';
 import { errorMessage, type Log, t, truncated, within } from '@nyx/foundation';
 import type { AgentWork, Ending, InputBody, ResourceAgentWork } from '../effects.ts';
 import type { DescribeAgent, OperationExecutorPort, ResolveSecret } from '../ports.ts';
@@ -16,6 +22,8 @@ export interface ResourceAgentPorts {
   readonly resolveSecret: ResolveSecret;
   /** Returns `null` unless the resource is a DRBD resource. */
   readonly replicaOf?: (resource: string) => ReplicaContext | null;
+  /** Returns `null` unless the resource is a replicated database. */
+  readonly databaseOf?: (resource: string) => DatabaseContext | null;
 }
 
 const STATUSES: readonly string[] = ['done', 'timed-out', 'cancelled', 'not-installed', 'not-launched', 'error'];
@@ -169,6 +177,7 @@ export class ResourceAgentRunner {
 
   async #requestOf(operation: OperationInFlight): Promise<OperationRequest> {
     const secrets = await resolveSecrets(this.#ports, operation.secrets);
+    const { databaseOf } = this.#ports;
     const replica = ['notify', 'promote'].includes(operation.kind) && this.#ports.replicaOf?.(operation.resource);
     return {
       operationId: operation.operationId,
@@ -187,6 +196,7 @@ export class ResourceAgentRunner {
       ...(operation.clone === null ? {} : { clone: operation.clone }),
       ...notifyOf(operation),
       ...(replica && { replica }),
+      ...(databaseOf?.(operation.resource) && { database: () => databaseOf(operation.resource) }),
       ...(this.#isObserving && { isObserved: true }),
     };
   }

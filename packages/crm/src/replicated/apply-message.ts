@@ -23,6 +23,7 @@ import { decideAcknowledgment, endAcknowledgments } from './apply/commands/ackno
 import {
   applyBootstrap,
   applyChange,
+  applyDatabasePromotion,
   applyDurable,
   applyLocalData,
   applyNotDurable,
@@ -31,6 +32,7 @@ import {
   decideProposals,
   draftAccess,
   draftConfiguration,
+  draftDatabase,
   draftOverrides,
   draftStandby,
   followRemoval,
@@ -72,6 +74,7 @@ import { applyReport, applyResult } from './apply/instances/results.ts';
 import { applyRetry } from './apply/instances/retries.ts';
 import { applyWitness } from './apply/nodes/arbitration.ts';
 import { applyProbed } from './apply/nodes/client-probes.ts';
+import { followDatabases } from './apply/nodes/database-reports.ts';
 import { applyDeviceChecked, applyDeviceTested, applyPowerChecked } from './apply/nodes/device-checks.ts';
 import { applyFencing } from './apply/nodes/fencing.ts';
 import { applyCaughtUp } from './apply/nodes/manager-restart.ts';
@@ -107,7 +110,9 @@ export function applyMessage(context: ApplyContext, body: OrderedBody): void {
   // A node that a live migration may have reached is probed once the source can no longer be sending.
   probeAfterSenders(context, senders);
   followRemoval(context);
-  if (context.configuration) followStandings({ state: context.state, configuration: context.configuration });
+  const cluster = context.configuration && { state: context.state, configuration: context.configuration };
+  if (cluster) followStandings(cluster);
+  if (cluster) followDatabases(cluster);
   followRestarts(context);
   recordDueAlerts(context);
 }
@@ -308,6 +313,9 @@ const COMMANDS: { readonly [Type in ClusterCommand['type']]: Handler<CommandMess
   'claim-promotion': change(draftOverrides),
   'release-promotion': change(draftOverrides),
   'use-local-data': applyLocalData,
+  'record-database': change(draftDatabase),
+  'rebuild-database': change(draftDatabase),
+  'promote-database': applyDatabasePromotion,
   'put-user': change(draftAccess),
   'remove-user': change(draftAccess),
   'set-role': change(draftAccess),

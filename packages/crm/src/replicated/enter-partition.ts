@@ -4,6 +4,7 @@ import { forgetFencingSpeedOf } from './apply/commands/obsolete-records.ts';
 import type { ApplyContext } from './apply/context.ts';
 import { endInstancesOn, noteReboot } from './apply/instances/node-events.ts';
 import { confirmVote, enterArbitration } from './apply/nodes/arbitration.ts';
+import { doubtDatabases } from './apply/nodes/database-reports.ts';
 import { applyArrival, beginFromDisk } from './apply/nodes/manager-restart.ts';
 import {
   announceConditions,
@@ -92,6 +93,8 @@ export function enterPartition(context: ApplyContext, entry: PartitionEntry): vo
   recordUsesChecked(state);
   if (!agreement.live) recordMissedTime(context);
   recordAlertsOfOthers(context, summaries, agreement.live);
+  if (recoveries > 0 && context.configuration)
+    doubtDatabases({ state, configuration: context.configuration }, names, agreement.live);
   if (agreement.partitionRole === 'primary') becomePrimary(context, names, recoveries);
   // Commit the stored proposals without waiting for disks. They may have been acknowledged, so a member that cannot
   // write must not reject them now. The partition's role was determined above, from the node list before them.

@@ -94,6 +94,24 @@ export const COMMAND_EVENTS = {
     ({ resources, node }) =>
       t`the cluster continues with the data of ${listed(resources)} on ${node}, without any newer writes on other nodes`,
   ),
+  'database-alone': command<{ resource: string; node: string }>(
+    ({ resource, node }) => t`${node} has the only current copy of ${resource}`,
+  ),
+  'database-replica-connected': command<{ resource: string; node: string }>(
+    ({ resource, node }) => t`the replica of ${resource} on ${node} has connected, and is catching up`,
+  ),
+  'database-replica-current': command<{ resource: string; node: string }>(
+    ({ resource, node }) => t`the replica of ${resource} on ${node} is current`,
+  ),
+  'database-primary-chosen': command<{ resource: string; node: string }>(
+    ({ resource, node }) => t`${resource} continues with the data on ${node}`,
+  ),
+  'database-rebuild-requested': command<{ resource: string; node: string }>(
+    ({ resource, node }) => t`${node} gets a new copy of ${resource}`,
+  ),
+  'database-rebuilt': command<{ resource: string; node: string; isDone: boolean }>(({ resource, node, isDone }) =>
+    isDone ? t`${node} has a new copy of ${resource}` : t`the rebuild of ${resource} on ${node} has failed`,
+  ),
   'promotion-released': command<{ resource: string }>(
     ({ resource }) => t`${resource} can be promoted on any node again`,
   ),

@@ -11,6 +11,7 @@ import { forAnyReader, translated } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
 import { Informational } from '../schema-parts.ts';
 import { CLUSTER_PHRASES } from './cluster-phrases.ts';
+import { DATABASE_PHRASES } from './database-phrases.ts';
 import { FENCING_PHRASES } from './fencing-phrases.ts';
 import { RESOURCE_PHRASES } from './resource-phrases.ts';
 import { WITNESS_PHRASES } from './witness-phrases.ts';
@@ -31,7 +32,13 @@ declare const opaque: unique symbol;
 export type Phrase = string | CodedPhrase;
 export const Phrase = Type.Unsafe<Phrase>(Type.Union([Type.String(), StoredPhrase]));
 
-const PHRASES = { ...CLUSTER_PHRASES, ...FENCING_PHRASES, ...RESOURCE_PHRASES, ...WITNESS_PHRASES };
+const PHRASES = {
+  ...CLUSTER_PHRASES,
+  ...DATABASE_PHRASES,
+  ...FENCING_PHRASES,
+  ...RESOURCE_PHRASES,
+  ...WITNESS_PHRASES,
+};
 const TEMPLATES = new Map<string, (parameters: never) => string>(Object.entries(PHRASES));
 
 type Code = keyof typeof PHRASES;

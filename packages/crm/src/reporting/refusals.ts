@@ -339,6 +339,39 @@ const REFUSALS = {
     code: 'NYX_CLUSTER_UNKNOWN_RESOURCE',
     message: t`${resource} is not a promotable DRBD volume`,
   }),
+  'not-a-database': ({ resource }: With<'resource'>) => ({
+    code: 'NYX_CLUSTER_DATABASE_REFUSED',
+    message: t`${resource} is no database that Nyx replicates`,
+    remedy: t`To list the resources, run: [[nyxctl resource list]]`,
+  }),
+  'database-record-changed': ({ resource }: With<'resource'>) => ({
+    code: 'NYX_CLUSTER_DATABASE_REFUSED',
+    message: t`the record of the copies of ${resource} has changed meanwhile`,
+  }),
+  'database-without-data': ({ resource, node }: With<'resource' | 'node'>) => ({
+    code: 'NYX_CLUSTER_DATABASE_REFUSED',
+    message: t`${node} is offline, or has reported no data of ${resource}`,
+  }),
+  'database-replica-current': ({ resource, node }: With<'resource' | 'node'>) => ({
+    code: 'NYX_CLUSTER_DATABASE_REFUSED',
+    message: t`the replica of ${resource} on ${node} is current, so no data needs to be given up`,
+    remedy: t`To switch over, run: [[nyxctl move ${resource} ${node}]]`,
+  }),
+  'database-data-loss': ({ resource, node, peer }: With<'resource' | 'node'> & { peer: string | null }) => ({
+    code: 'NYX_CLUSTER_DATABASE_REFUSED',
+    message: t`${peer} may have writes of ${resource} that ${node} lacks`,
+    remedy: t`To give up those writes, run: [[nyxctl database promote ${resource} ${node} --accept-data-loss]]`,
+  }),
+  'database-is-primary': ({ resource, node }: With<'resource' | 'node'>) => ({
+    code: 'NYX_CLUSTER_DATABASE_REFUSED',
+    message: t`${node} has the primary's data of ${resource}, which is never rebuilt`,
+    remedy: t`First let the other node become the primary.`,
+  }),
+  'database-without-primary': ({ resource }: With<'resource'>) => ({
+    code: 'NYX_CLUSTER_DATABASE_REFUSED',
+    message: t`${resource} has no primary to copy the data from`,
+    remedy: t`First let the other node become the primary.`,
+  }),
   'replica-down': ({ resource, node }: With<'resource' | 'node'>) => ({
     code: 'NYX_CLUSTER_DATA_UNUSABLE',
     message: t`the replica of ${resource} is not running on ${node}`,

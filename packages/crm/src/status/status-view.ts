@@ -17,6 +17,7 @@ import { usesWitness } from '../replicated/state/witness-terms.ts';
 import { isoTime } from '../replicated/state/writer.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import { isUncertainGap } from '../reporting/service-events.ts';
+import { databaseStatuses } from './database-status.ts';
 import { fencingStatus } from './fencing-status.ts';
 import { replicaStatuses } from './replica-status.ts';
 import { resourceStatuses } from './resource-status.ts';
@@ -75,6 +76,7 @@ export function statusWithoutVerdict(input: StatusInput): HealthFacts['status'] 
     nodes: nodeStatuses(input),
     resources,
     replicas: replicaStatuses(input),
+    databases: databaseStatuses(input),
     takeoverGaps: input.configuration?.observing ? null : takeoverGaps(input, witness),
     lastFailoverTest: lastFailoverTest(input),
     failures: listFailures(state)

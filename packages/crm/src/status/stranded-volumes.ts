@@ -10,6 +10,7 @@ import { type ConfiguredState, isGone, type NodeRecord } from '../replicated/sta
 import { mayBePromotedAt } from '../replicated/state/instance-queries.ts';
 import { claimantOf } from '../replicated/state/overrides.ts';
 import { isVolumeManaged, nodeAheadOf } from '../replicated/state/volume-standing.ts';
+import { strandedDatabases } from './database-status.ts';
 import { connectionAdvice } from './replica-status.ts';
 import type { StatusInput } from './view-input.ts';
 
@@ -58,12 +59,16 @@ export function recoveryAdviceIn(
   const waits = replicatedDisks(configuration)
     .flatMap((disk) => state.nodes.filter(isOnline).flatMap((node) => waitOf(cluster, disk, node) ?? []))
     .map((wait) => ({ ...wait, blocked: withDependents(cluster, wait.disk.primitive) }));
+  const databases = strandedDatabases(cluster).map((each) => ({
+    ...each,
+    blocked: withDependents(cluster, each.primitive),
+  }));
   return (resource) => {
-    const own = waits.filter(({ blocked }) =>
-      primitivesNamed(configuration, resource).some(({ primitive }) => blocked.has(primitive.id)),
-    );
+    const isBlocked = ({ blocked }: { readonly blocked: ReadonlySet<string> }): boolean =>
+      primitivesNamed(configuration, resource).some(({ primitive }) => blocked.has(primitive.id));
+    const own = waits.filter(isBlocked);
     const [first] = own;
-    if (!first) return null;
+    if (!first) return databases.find(isBlocked)?.advice ?? null;
     const { node, peers } = first;
     if (first.isDisconnected) return connectionAdvice([node, ...peers]);
     const ifRunning = adviceIfRunning(peers);

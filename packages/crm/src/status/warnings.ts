@@ -33,6 +33,7 @@ import { keysToRotate } from '../replicated/state/retired-keys.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import { warning } from '../reporting/warning.ts';
 import { clusterModel } from '../scheduling/cluster-model.ts';
+import { databaseWarnings } from './database-status.ts';
 import { isChecked } from './fencing-status.ts';
 import { replicaWarnings } from './replica-status.ts';
 import { standbyWarnings } from './standby-on-fail.ts';
@@ -59,6 +60,7 @@ export function warningsOf(input: StatusInput, resources: readonly ResourceStatu
     ...requirementWarnings(input),
     ...drbdUserWarnings(input),
     ...replicaWarnings(input),
+    ...databaseWarnings(input),
     ...handlerWarnings(input),
     ...activityWarnings(input, resources),
     ...launchWarnings(input),

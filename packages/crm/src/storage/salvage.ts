@@ -17,6 +17,7 @@ const KEPT_FIELDS: readonly (keyof ClusterState)[] = [
   'proposals',
   'divergences',
   'agentAttributes',
+  'databases',
   'retiredKeys',
   // These fields decide whose state wins, and whether a node may continue alone.
   'revision',

@@ -220,6 +220,7 @@ export class ManagerFixture {
         kernelAnswer: () => Promise.resolve('unknown'),
         answersOf: () => Promise.resolve(null),
       },
+      databases: { carryOut: async () => ({ error: null, formerDirectory: null }), listen() {} },
       replication: {
         resetConnection: async () => {},
         forcePrimary: async () => {},

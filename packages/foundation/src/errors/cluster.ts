@@ -368,6 +368,23 @@ export const CLUSTER_ERRORS = {
       "A DRBD resource has a third host or uses DRBD's own quorum. Nyx keeps managing it, but a failure can keep its service down.",
     remedy: "Use exactly two DRBD hosts and DRBD's fencing instead of its quorum, as described in docs/guides/drbd.md.",
   },
+  NYX_CLUSTER_DATABASE_REFUSED: {
+    meaning: "The state of a database's copies does not allow the command.",
+    remedy: 'To see the state of each copy, run: [[nyxctl status]]',
+  },
+  NYX_CLUSTER_REPLICA_BEHIND: {
+    meaning: 'The replica of a database is catching up or being rebuilt, and cannot take over yet.',
+    remedy: 'Wait until the replica is current, and keep both nodes running.',
+  },
+  NYX_CLUSTER_REPLICA_BROKEN: {
+    meaning: 'The replica of a database does not replicate, so it cannot take over.',
+    remedy:
+      "Repair the cause that the server's error names, or replace the copy with `nyxctl database rebuild RESOURCE NODE`.",
+  },
+  NYX_CLUSTER_REPLICA_HELD: {
+    meaning: 'A copy of a database stays disconnected, because it may have acknowledged writes that the primary lacks.',
+    remedy: 'Save what you need from that copy, and replace it with `nyxctl database rebuild RESOURCE NODE`.',
+  },
   NYX_CLUSTER_DATA_PARTED: {
     meaning:
       'A replicated disk is no longer replicating: both nodes wrote to it while disconnected (split brain), or it was disconnected manually.',

@@ -18,8 +18,8 @@ export const OCF = {
   degradedPromoted: 191,
 } as const;
 
-/** The exit codes with which the database agents of Nyx ask for a procedure. A cleanup alone would fail again. */
-export const NYX_EXIT = { needsCopy: 90, needsChoice: 91 } as const;
+/** The exit code with which the driver of a database asks for a new copy of its data. A cleanup alone would fail again. */
+export const NEEDS_COPY = 90;
 
 type Outcome = Pick<OperationRecord, 'operation' | 'intervalMs' | 'status' | 'exitCode' | 'expectedExitCode'>;
 

@@ -168,8 +168,8 @@ function notRunning({ command, before, now, outcome: { blocked, incidents } }: E
 }
 
 function notPromoted({ command, now }: Evidence): string[] {
-  if (command.type !== 'use-local-data') return [];
-  return command.resources.filter((resource) =>
+  if (command.type !== 'use-local-data' && command.type !== 'promote-database') return [];
+  return (command.type === 'use-local-data' ? command.resources : [command.resource]).filter((resource) =>
     primitivesNamed(now.configuration, resource).every((placed) => !now.of.get(idOf(placed))?.promoted.length),
   );
 }

@@ -10,6 +10,8 @@ import type { ClusterCommand } from '@nyx/contract';
 import { phraseText } from '../../reporting/phrases.ts';
 import { type Refusal, refusalFor } from '../../reporting/refusals.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
+import { DATABASE_LEVEL } from '../state/database-record.ts';
+import { hasDatabaseContent } from '../state/databases.ts';
 import type { Environment } from './context.ts';
 
 /** The highest feature level that this release supports. */
@@ -48,6 +50,9 @@ const COMMAND_LEVELS: Readonly<Record<ClusterCommand['type'], number>> = {
   'withdraw-invitation': 1,
   acknowledge: 1,
   unacknowledge: 1,
+  'record-database': DATABASE_LEVEL,
+  'promote-database': DATABASE_LEVEL,
+  'rebuild-database': DATABASE_LEVEL,
 };
 
 /** The feature level that a member needs in order to decode the command. */
@@ -71,5 +76,6 @@ export function requiredFeatureLevel(state: ClusterState, environment: Environme
   const readings = [...documents, ...(state.removal?.parts ?? [])].map(({ document }) =>
     environment.readDocument(document, phraseText('current-document')),
   );
-  return Math.max(1, ...readings.flatMap((reading) => (reading.ok ? [reading.featureLevel] : [])));
+  const stored = hasDatabaseContent(state) ? DATABASE_LEVEL : 1;
+  return Math.max(stored, ...readings.flatMap((reading) => (reading.ok ? [reading.featureLevel] : [])));
 }

@@ -27,6 +27,7 @@ import {
 import { AccessSummary, CredentialUses } from './access-summary.ts';
 import { Described, LaunchCheck, PacemakerHandler, ReplicatedCopy, SecretUnreadable } from './agent-messages.ts';
 import { AlertsDelivered, IncidentUpdate, ProbeDetails, Probed, Problems } from './alert-messages.ts';
+import { DatabaseReport } from './database-messages.ts';
 import {
   Contact,
   DeviceChecked,
@@ -458,6 +459,8 @@ export const Observed = Type.Object({
   /** The state of the sender's replicated disks. */
   copies: Type.Optional(Type.Array(ReplicatedCopy)),
   pacemakerHandlers: Type.Optional(Type.Array(PacemakerHandler)),
+  /** The state of the sender's copy of one database. From feature level 2. */
+  database: Type.Optional(DatabaseReport),
   /** The votes that the sender's ring expects, or null if the configuration has at least as many. */
   ringVotes: Type.Optional(Nullable(Count)),
   /** The current digest of the sender's own configuration file. */

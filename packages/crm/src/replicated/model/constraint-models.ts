@@ -22,7 +22,7 @@ import { GENERATED, INFINITY } from '@nyx/scheduler/replay';
 import { renderPhrase } from '../../reporting/phrases.ts';
 import { isDiscoveryDisabled } from '../rules/discovery.ts';
 import { isOwner } from '../rules/ownership.ts';
-import { unpromotableVolumes } from '../rules/unpromotable-volumes.ts';
+import { unpromotableCopies } from '../rules/unpromotable-volumes.ts';
 import { bansIn, isAvoidedForClients } from '../state/agent-attributes.ts';
 import { type ClusterState, isGone } from '../state/cluster-state.ts';
 import type { InstanceKey } from '../state/instance.ts';
@@ -72,7 +72,7 @@ function locations(state: ClusterState, configuration: ClusterConfiguration): re
     node,
     score: -INFINITY,
   }));
-  const unfit = unpromotableVolumes(state, configuration).map(({ resource, node, why }) => ({
+  const unfit = unpromotableCopies(state, configuration).map(({ resource, node, why }) => ({
     ...GENERATED.unusableReplica(resource, renderPhrase(why)),
     resource,
     role: 'Promoted' as const,

@@ -39,6 +39,7 @@ import { renderPhrase } from '../../reporting/phrases.ts';
 import { isLeaving } from '../machines/node-machine.ts';
 import { type Moment, toEpochMs } from '../messages/moment.ts';
 import { accessDefinitionOf, accessRecord, hasAccess, isBeingUnfenced, unfencingError } from '../rules/access.ts';
+import { databaseScores } from '../rules/database-copies.ts';
 import { withoutFutileIgnores } from '../rules/ignored-failures.ts';
 import { operationModels } from '../rules/operation-settings.ts';
 import { staleReplicas } from '../rules/stale-replicas.ts';
@@ -197,6 +198,7 @@ function nodeModel({ state, configuration }: ConfiguredState, { name, id, isConf
     transientAttributes: {
       ...(node && restartedScores({ state, configuration }, node)),
       ...plannedValues(state.agentAttributes, 'transient', name),
+      ...databaseScores({ state, configuration }, name),
     },
     ...accessModel(state, configuration, name),
     utilization: { ...configured?.capacity, ...plannedNumbers(state.agentAttributes, 'capacity', name) },

@@ -16,6 +16,8 @@ const ACTING: readonly ClusterCommand['type'][] = [
   'test-failover',
   'measure-fencing',
   'use-local-data',
+  'promote-database',
+  'rebuild-database',
 ];
 
 /** A standby is accepted only for a node that runs nothing, because the handover needs it where Pacemaker has one. */

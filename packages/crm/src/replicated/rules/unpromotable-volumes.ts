@@ -5,6 +5,7 @@
  * fails once the peer is lost, which is exactly when the volume is needed. A volume that is already promoted is left to
  * the agent's score: its service works, and may have no other node.
  */
+
 import { type ClusterConfiguration, replicatedDisks } from '@nyx/config';
 import { type Phrase, phrase } from '../../reporting/phrases.ts';
 import { isOnline } from '../machines/node-machine.ts';
@@ -14,6 +15,7 @@ import { isPromoted, mayRunAt, stateOf } from '../state/instance-queries.ts';
 import { claimantOf } from '../state/overrides.ts';
 import { nodeAheadOf, UNFIT_DISK_STATES } from '../state/volume-standing.ts';
 import { usesWitness } from '../state/witness-terms.ts';
+import { unpromotableDatabases } from './database-copies.ts';
 import { isDurable } from './durability.ts';
 import { peerWaitOf } from './peer-wait.ts';
 
@@ -23,6 +25,15 @@ export interface UnpromotableVolume {
   readonly node: string;
   readonly why: Phrase;
 }
+
+/** Returns every copy of replicated data that must not be promoted: the DRBD volumes, and the copies of databases. */
+export const unpromotableCopies = (
+  state: ClusterState,
+  configuration: ClusterConfiguration,
+): readonly UnpromotableVolume[] => [
+  ...unpromotableVolumes(state, configuration),
+  ...unpromotableDatabases({ state, configuration }),
+];
 
 export function unpromotableVolumes(
   state: ClusterState,

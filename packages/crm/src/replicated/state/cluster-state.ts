@@ -31,6 +31,7 @@ import { isOnline, NODE_CONDITIONS } from '../machines/node-machine.ts';
 import { AccessHistory } from '../messages/access-summary.ts';
 import { Described, PacemakerHandler, ReplicatedCopy } from '../messages/agent-messages.ts';
 import { PROBE_RESULTS, Successor } from '../messages/alert-messages.ts';
+import { DatabaseReport } from '../messages/database-messages.ts';
 import {
   BlockedResource,
   BootstrapRecord,
@@ -40,6 +41,7 @@ import {
 } from '../messages/messages.ts';
 import { RetryProgress } from '../messages/retry-messages.ts';
 import { AgentAttribute } from './agent-attributes.ts';
+import { DatabaseRecord } from './database-record.ts';
 import { DocumentRevision, EarlierRevision } from './document-revisions.ts';
 import { FencingOperation, RequestedFencing } from './fencing-operation.ts';
 import { StoredAcknowledgment } from './incidents.ts';
@@ -94,6 +96,8 @@ export const Proposal = ReadonlyFields({
   users: Type.Optional(ReadonlyList(UserCredentials)),
   grants: Type.Optional(Grants),
   accessHistory: Type.Optional(AccessHistory),
+  /** The new record of a database's copies. */
+  database: Type.Optional(DatabaseRecord),
   /** A restored cluster takes over the record of its predecessor, so that no old host can win there. */
   witnessIdentity: Type.Optional(Text),
   /**
@@ -133,6 +137,8 @@ export const NodeRecord = Type.Object({
   ringVotes: NumOrNull,
   /** The last reported state of its replicated volumes. */
   replicas: ReadonlyList(ReplicatedCopy),
+  /** The last reported state of its copies of databases. Absent if it has none. */
+  databases: Type.Optional(ReadonlyList(DatabaseReport)),
   /** Absent until the node has checked its DRBD handlers. */
   pacemakerHandlers: Type.Optional(ReadonlyList(PacemakerHandler)),
   /**
@@ -301,6 +307,8 @@ export const ClusterState = Type.Object({
   committed: CommittedState,
   primary: PrimaryRecord,
   arbitration: Type.Optional(Arbitration),
+  /** Which copies of each database are current. A proposal changes a record. Absent if there is none. */
+  databases: Type.Optional(ReadonlyList(DatabaseRecord)),
   transition: Transition,
   /** The latest results of each node's client probes. Decisions about unfit nodes read them. */
   probes: ReadonlyList(ReadonlyFields({ node: Text, ...PROBE_RESULTS })),

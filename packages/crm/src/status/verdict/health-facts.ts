@@ -28,7 +28,7 @@ import { isDurable } from '../../replicated/rules/durability.ts';
 import { powerOnDevice } from '../../replicated/rules/power-on.ts';
 import { canResetItself } from '../../replicated/rules/self-reset.ts';
 import { releasedByCleanup, type StaleReplica, staleReplicas } from '../../replicated/rules/stale-replicas.ts';
-import { bansIn, plannedValues } from '../../replicated/state/agent-attributes.ts';
+import { bansIn } from '../../replicated/state/agent-attributes.ts';
 import { type ConfiguredState, findNode } from '../../replicated/state/cluster-state.ts';
 import { listFailures } from '../../replicated/state/failures.ts';
 import type { StoredAcknowledgment } from '../../replicated/state/incidents.ts';
@@ -88,8 +88,6 @@ export interface HealthFacts {
   readonly hasPeerWon: boolean;
   /** Whether `crm_resource --ban` has banned any resource from a node. */
   readonly hasBans: boolean;
-  /** Returns a transient attribute that an agent has set. */
-  readonly attributeOf: (node: string, name: string) => string | undefined;
   /** The code with which the members have refused this node. */
   readonly refusalCode: string | undefined;
   readonly rejectionOf: (node: string) => Rejection | null;
@@ -235,7 +233,6 @@ export function collectHealthFacts(input: StatusInput, status: HealthFacts['stat
     isFailed: (id, node) => findInstance(state, id, node)?.state === 'failed',
     hasPeerWon: hasPeerWon(input),
     hasBans: bansIn(state.agentAttributes).length > 0,
-    attributeOf: (node, name) => plannedValues(state.agentAttributes, 'transient', node)[name],
     refusalCode: input.agreement?.refused.find(({ name }) => name === input.self.name)?.code,
     rejectionOf: (node) => rejectionOf(input, node),
     stepsIfRunning: (node) => runningPeerSteps(input, node),

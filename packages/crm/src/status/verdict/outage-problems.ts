@@ -334,9 +334,10 @@ export function withGaps(facts: HealthFacts, problems: readonly ProblemDraft[]):
 function replicaGapAdvice({ status, replicaStartOf }: HealthFacts, { resources, why }: RecordedGap) {
   const wait = replicaStartOf(resources);
   if (wait) return { nextStep: nextStepOf(wait) };
-  const { causes = [], nextStep } = redundancyAdvice(
-    status.replicas.filter(({ resource }) => resources.includes(resource)),
-  );
+  const copies = status.replicas.filter(({ resource }) => resources.includes(resource));
+  // The replica of a database has a problem of its own as soon as it runs.
+  if (copies.length === 0 && status.databases.some(({ resource }) => resources.includes(resource))) return {};
+  const { causes = [], nextStep } = redundancyAdvice(copies);
   return { causes: [renderPhrase(why), ...causes], nextStep };
 }
 

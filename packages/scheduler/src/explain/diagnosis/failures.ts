@@ -1,7 +1,7 @@
 /** Explains resource failures: the node, the fail count and the agent's exit reason. */
 
 import { listed, t } from '@nyx/foundation';
-import { isProbe, judgeResult, NYX_EXIT, OCF } from '../../history/result-meaning.ts';
+import { isProbe, judgeResult, NEEDS_COPY, OCF } from '../../history/result-meaning.ts';
 import { resultWords } from '../../history/result-words.ts';
 import type { OperationRecord, ResourceHistory } from '../../model/history.ts';
 import { stripInstance } from '../../model/names.ts';
@@ -68,7 +68,7 @@ function banCause({ model }: PlanIndex, failure: NodeFailure): Cause {
     const instructions = t`start the last primary first, because a cleanup could promote the outdated replica on ${failure.node}`;
     return { ...cause, remedy: remedy({ instructions, command: 'status' }) };
   }
-  if (Object.values(NYX_EXIT).some((code) => code === failure.last?.exitCode)) {
+  if (failure.last?.exitCode === NEEDS_COPY) {
     const instructions = t`take the next step that the status shows for ${failure.resource}`;
     return { ...cause, remedy: remedy({ instructions, command: 'status' }) };
   }

@@ -31,6 +31,7 @@ import {
   versionOf,
   withCommitted,
 } from '../../state/cluster-state.ts';
+import { storeRecord } from '../../state/databases.ts';
 import { mayRunOn } from '../../state/instance-queries.ts';
 import { commitVersion } from '../../state/lineage.ts';
 import { effectiveOverrides, mayTakeOver } from '../../state/overrides.ts';
@@ -53,6 +54,7 @@ import { passOnRecords } from '../instances/retirement.ts';
 import { unknownNode } from '../names.ts';
 import { configureArbitration } from '../nodes/arbitration.ts';
 import { inheritAccess } from '../nodes/unfencing.ts';
+import { type DatabaseCommand, recordAfter } from './databases.ts';
 import { lastNodeRefusal } from './last-node.ts';
 import { localDataRefusal } from './local-data.ts';
 import { locationsBeforeCommand } from './locations.ts';
@@ -122,7 +124,16 @@ export const NOT_BOOTSTRAPPED: Refusal = refusalFor('cluster-not-created', {});
 
 export type Draft = Pick<
   Proposal,
-  'kind' | 'summary' | 'origin' | 'document' | 'documentDigest' | 'attributes' | 'overrides' | 'users' | 'grants'
+  | 'kind'
+  | 'summary'
+  | 'origin'
+  | 'document'
+  | 'documentDigest'
+  | 'attributes'
+  | 'overrides'
+  | 'users'
+  | 'grants'
+  | 'database'
 >;
 
 /** The version on which the next proposal builds. */
@@ -179,6 +190,24 @@ export function draftOverrides(context: CommandContext, command: OverrideCommand
  */
 export function applyLocalData(context: ApplyContext, message: CommandMessage<CommandOf<'use-local-data'>>): void {
   applyChange(context, message, draftLocalData);
+  noteDataChoice(context, message);
+}
+
+/** Makes a copy of a database the primary. As with DRBD, the history with the later choice wins. */
+export function applyDatabasePromotion(
+  context: ApplyContext,
+  message: CommandMessage<CommandOf<'promote-database'>>,
+): void {
+  applyChange(context, message, draftDatabase);
+  noteDataChoice(context, message);
+}
+
+export function draftDatabase(context: CommandContext, command: DatabaseCommand): Draft | Refusal {
+  const after = recordAfter(context, context.sender, command);
+  return 'code' in after ? after : { ...unchangedDraft(context.state), ...after };
+}
+
+function noteDataChoice(context: ApplyContext, message: { readonly commandId: string }): void {
   const { primary, proposals } = context.state;
   const isProposed = proposals.some(({ commandId }) => commandId === message.commandId);
   if (!isProposed || !context.configuration?.quorum.twoNode) return;
@@ -452,6 +481,7 @@ function commit(context: ApplyContext, proposal: Proposal): void {
   const { document } = state.committed;
   retireKeysOnReplacement(state, proposal);
   const version = commitVersion(state, proposal, context.environment.digest);
+  if (proposal.database) storeRecord(state, proposal.database);
   noteStoredVersion(state, proposal.durableOn);
   trimLineage(state);
   if (proposal.requester.isSelfService) return acceptSelfService(context, proposal, version.sequence);

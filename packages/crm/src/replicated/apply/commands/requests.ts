@@ -35,6 +35,7 @@ import {
 } from '../context.ts';
 import { setMove } from '../instances/moves.ts';
 import { primitivesNamed, unknownNode, unknownResource } from '../names.ts';
+import { doubtDatabases } from '../nodes/database-reports.ts';
 import { trustDevicesAgain } from '../nodes/device-checks.ts';
 import { markConfirmedOff, pendingAbsentNodes } from '../nodes/presence.ts';
 import { sendNodeEvent } from '../nodes/transitions.ts';
@@ -185,6 +186,9 @@ export function decideRecover(context: CommandContext, { confirm }: CommandOf<'r
     durable: true,
     then() {
       markConfirmedOff(context.state, off);
+      // A primary partition has already kept the others from continuing. Without fencing, two nodes can both be one.
+      if (context.partitionRole !== 'primary' || !context.configuration.fencing.enabled)
+        doubtDatabases(context, context.members, true);
     },
   };
 }

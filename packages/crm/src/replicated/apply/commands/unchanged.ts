@@ -13,6 +13,7 @@ import { type CommittedState, isInStandby, isNodeOnline, versionOf, withCommitte
 import type { ApplyContext, CommandOf } from '../context.ts';
 import { primitivesNamed } from '../names.ts';
 import { namedNodes } from './changes.ts';
+import { leavesRecord } from './databases.ts';
 import { locationsBeforeCommand } from './locations.ts';
 import { overridesAfter } from './overrides.ts';
 
@@ -83,6 +84,10 @@ function isSatisfied(context: Configured, command: ClusterCommand): boolean {
       return grants.tokens.every(({ name }) => name !== command.name);
     case 'withdraw-invitation':
       return grants.invitations.every(({ id }) => id !== command.id);
+    case 'record-database':
+    case 'promote-database':
+    case 'rebuild-database':
+      return leavesRecord(context, context.sender, command);
     // These commands do not declare a state, so each of them takes effect.
     case 'announce-restart':
     case 'claim-promotion':

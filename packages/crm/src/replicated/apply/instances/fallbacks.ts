@@ -20,6 +20,7 @@ export const INTERVENTIONS: readonly ClusterCommand['type'][] = [
   'move',
   'cleanup',
   'use-local-data',
+  'promote-database',
   'fence',
   'test-failover',
   'measure-fencing',

@@ -8,6 +8,7 @@ import type { ClusterState, CommittedState } from '../../state/cluster-state.ts'
 import { clearFailures, type Instance, instanceRecord } from '../../state/instance.ts';
 import { forgetRetries } from '../../state/retries.ts';
 import type { ApplyContext } from '../context.ts';
+import { passOnDatabases } from '../nodes/database-reports.ts';
 
 /** Returns the name that a resource or instance has from now on, or `null` if it is gone. */
 type NewName = (name: string) => string | null;
@@ -26,6 +27,7 @@ export function passOnRecords(context: ApplyContext, before: ClusterConfiguratio
   endInstances(context, ended, newName);
   passOnOverrides(state, after, newName);
   passOnPlacement(state, newName);
+  passOnDatabases(state, after, newName);
   recordRenames(state, renamed);
 }
 

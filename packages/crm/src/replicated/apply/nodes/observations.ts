@@ -16,10 +16,11 @@ import { instanceHistory } from '../../state/instance-queries.ts';
 import { retireKeys } from '../../state/retired-keys.ts';
 import { hasLostDisk, noteStandings } from '../../state/volume-standing.ts';
 import type { ApplyContext } from '../context.ts';
+import { applyDatabaseReport } from './database-reports.ts';
 import { announceConditions, applyAbsence } from './presence.ts';
 
 export function applyObserved(context: ApplyContext, observed: Observed): void {
-  const { state, writer, sender } = context;
+  const { state, configuration, writer, sender } = context;
   recordLinks(context, observed.links);
   if (observed.quorum) {
     unsettle(state);
@@ -39,6 +40,8 @@ export function applyObserved(context: ApplyContext, observed: Observed): void {
   if (observed.recoveredAfterMs !== undefined) repeatFailedStops(context, state.clusterMs - observed.recoveredAfterMs);
   if (node && observed.networkFailure !== undefined) noteNetworkState(context, node, observed.networkFailure);
   if (node && observed.copies !== undefined) applyVolumeStates(context, node, observed.copies);
+  if (node && observed.database && configuration)
+    applyDatabaseReport({ state, configuration }, node, observed.database);
   if (node && observed.pacemakerHandlers !== undefined) node.pacemakerHandlers = observed.pacemakerHandlers;
   if (node && observed.ringVotes !== undefined) node.ringVotes = observed.ringVotes;
   if (node && observed.keys !== undefined) node.keys = observed.keys;
