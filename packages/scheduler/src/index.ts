@@ -11,6 +11,7 @@ export {
   isReplacedBy,
   readAssumptions,
 } from './explain/assumption.ts';
+export { attributeScores } from './explain/attribute-scores.ts';
 export { type Consequences, consequences, type Planned } from './explain/consequences.ts';
 export { attributesSet } from './explain/diagnosis/attribute-sources.ts';
 export { isLeftByMove } from './explain/diagnosis/locations.ts';

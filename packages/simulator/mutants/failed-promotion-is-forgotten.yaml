@@ -3,6 +3,6 @@ caught-by: --cluster --scenario sites --seeds 30 --from 27
 edits:
   - file: packages/scheduler/src/place/promoted-role.ts
     find: |
-      new Set(failedOn)
+      new Map(banned.map(
     replace: |
-      new Set()
+      new Map(banned.slice(0, 0).map(

@@ -10,13 +10,14 @@ import { type ModelInput, wholeModel } from '../replicated/model/whole-model.ts'
 import type { WallClock } from '../replicated/state/writer.ts';
 import { withAvoidedNodes } from './avoided-nodes.ts';
 import { withFallbackBlocks } from './fallback-blocks.ts';
+import { withImpairedNodes } from './impaired-nodes.ts';
 import { withPinnedInstances } from './pinned-instances.ts';
 import { withSparedNodes } from './spared-nodes.ts';
 
 /** Returns the model from which the DC plans, and from which the status and all predictions are derived. */
 export function clusterModel(input: ModelInput): ClusterModel {
   const present = withoutDrainingNodes(input.state, wholeModel(input));
-  const model = withFallbackBlocks(input, withAvoidedNodes(input, present));
+  const model = withFallbackBlocks(input, withAvoidedNodes(input, withImpairedNodes(input, present)));
   return withPinnedInstances(input, withSparedNodes(input.state, input.configuration, model));
 }
 

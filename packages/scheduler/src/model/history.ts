@@ -81,6 +81,8 @@ export interface FailCount {
   readonly isWaived?: boolean;
   /** The `failure-timeout` is suspended, so `lastFailureMs` is 0. Used only for explanations. Not in a CIB. */
   readonly isExpirySuspended?: boolean;
+  /** For a promotion: the nodes that have a fault for which it is to be tried again. Not in a CIB. */
+  readonly impairedNodes?: readonly string[];
 }
 
 /**

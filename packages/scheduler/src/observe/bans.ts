@@ -44,14 +44,16 @@ export function failureEffects(
   return { bans, failedOn, obsoleteFailures };
 }
 
-const NOWHERE: ObservedSlot['failedOn'] = { start: new Set(), promote: new Set() };
+const NOWHERE: ObservedSlot['failedOn'] = { start: new Map(), promote: new Map() };
 
-function nodesFailing(operation: string, reports: readonly Report[]): ReadonlySet<string> {
+function nodesFailing(operation: string, reports: readonly Report[]): ReadonlyMap<string, readonly string[]> {
   const isFailing = ({ failCounts, haveCountsExpired, results }: Report): boolean => {
     const latest = results.findLast(({ record }) => record.operation === operation && record.status !== 'pending');
     return !haveCountsExpired && failCounts.some((count) => count.operation === operation) && latest?.failure !== null;
   };
-  return new Set(reports.filter(isFailing).map(({ node }) => node.name));
+  const impairedIn = ({ failCounts }: Report) =>
+    failCounts.find((count) => count.operation === operation)?.impairedNodes ?? [];
+  return new Map(reports.filter(isFailing).map((report) => [report.node.name, impairedIn(report)]));
 }
 
 const hasAnythingToClear = ({ failCounts, failures }: Report): boolean =>

@@ -60,8 +60,11 @@ export interface ObservedSlot {
   readonly migration: Migration | null;
   /** Where failures forbid the slot. The instances of an anonymous clone share them. */
   readonly bans: readonly FailureBan[];
-  /** The nodes on which the operation has a fail count, and has not succeeded since. The instances of an anonymous clone share them. */
-  readonly failedOn: Readonly<Record<'start' | 'promote', ReadonlySet<string>>>;
+  /**
+   * The nodes on which the operation has a fail count, and has not succeeded since, each with the `impairedNodes` of that count.
+   * The instances of an anonymous clone share them.
+   */
+  readonly failedOn: Readonly<Record<'start' | 'promote', ReadonlyMap<string, readonly string[]>>>;
   /** The promotion scores that the agent has set, by node. Empty unless the clone is promotable. */
   readonly promotionScores: ReadonlyMap<string, number>;
 }

@@ -24,8 +24,8 @@ export interface Comparison {
 interface Test {
   readonly criterion: Criterion;
   readonly resource: string;
-  /** Higher is better. */
-  readonly measure: (forecast: Forecast) => number;
+  /** Higher is better. `leading` are the forecasts that have passed the earlier tests. */
+  readonly measure: (forecast: Forecast, leading: readonly Forecast[]) => number;
   readonly loss?: (forecast: Forecast) => LostBy['loss'];
 }
 
@@ -48,9 +48,15 @@ function* testsOf(comparison: Comparison): Generator<Test> {
   for (const [index, { placeable: role, isOfService }] of affected.entries()) {
     const failedOn = role.promotes?.failedOn;
     if (!isOfService || !failedOn?.size) continue;
-    const avoids = ({ fits }: Outcome): number =>
-      -fits.filter(({ running, node }) => running > 0 && failedOn.has(node)).length;
-    yield { criterion: 'failed-promotion', resource: role.id, measure: ofOutcome(index, avoids) };
+    const nodesIn = ({ outcomes }: Forecast) =>
+      outcomes[index]?.fits.flatMap(({ running, node }) => (running > 0 ? node : [])) ?? [];
+    const measure: Test['measure'] = (forecast, leading) => {
+      const others = leading.flatMap(nodesIn).filter((node) => !failedOn.has(node));
+      const yields = (impaired: readonly string[]) =>
+        impaired.length > 0 && others.every(({ name }) => impaired.includes(name));
+      return -nodesIn(forecast).filter((node) => failedOn.has(node) && !yields(failedOn.get(node) ?? [])).length;
+    };
+    yield { criterion: 'failed-promotion', resource: role.id, measure };
   }
   if (hasStrong) {
     const isMoved = forecasts.some(({ outcomes }) =>
@@ -202,7 +208,7 @@ function rank(comparison: Comparison): Ranking {
   const lostBy = new Map<PlacementNode, LostBy>();
   let leading = comparison.forecasts;
   for (const { criterion, resource, measure, loss } of leading.length > 1 ? testsOf(comparison) : []) {
-    const values = leading.map(measure);
+    const values = leading.map((forecast, _, all) => measure(forecast, all));
     const highest = Math.max(...values);
     if (Math.min(...values) === highest) continue;
     const plain = { criterion, resource, loss: null };

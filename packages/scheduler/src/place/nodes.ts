@@ -26,7 +26,7 @@ export function nodesOf({ nodes, options }: ClusterModel, observation: Observati
     });
 }
 
-function healthOf(options: ClusterOptions, attributes: ReadonlyMap<string, string>): number {
+export function healthOf(options: ClusterOptions, attributes: ReadonlyMap<string, string>): number {
   const scale = healthScale(options);
   if (!scale) return 0;
   let health = scale.base;

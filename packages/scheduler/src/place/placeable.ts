@@ -33,8 +33,8 @@ export interface Promotable {
   readonly clone: Placeable;
   /** The rating of each instance's promotion, by the index of the node. */
   readonly ratings: ReadonlyMap<Unit, readonly PromotionRating[]>;
-  /** The nodes on which the latest promotion has failed. They get the role only if the service has no other node. */
-  readonly failedOn: ReadonlySet<PlacementNode>;
+  /** The nodes on which the latest promotion has failed. Each gets the role only if all other nodes are those it lists as impaired. */
+  readonly failedOn: ReadonlyMap<PlacementNode, readonly string[]>;
   /** The nodes on which a promotion is a retry, even below the threshold: it has failed wherever it is possible. */
   readonly retriedOn: readonly PlacementNode[];
 }

@@ -21,10 +21,12 @@ export function promotedRole(facts: Facts, clone: ResourcePlaceable): Placeable 
   const ratings = new Map(
     clone.units.map((instance) => [instance, facts.nodes.map((node) => ratingOf(facts, instance, node, inDoubt))]),
   );
-  const failed: readonly PlacementNode[] = facts.nodes.filter(({ name }) =>
-    clone.units.some(({ members }) => members.some(({ observed }) => observed.failedOn.promote.has(name))),
+  const impaired = new Map(
+    clone.units.flatMap(({ members }) => members.flatMap(({ observed }) => [...observed.failedOn.promote])),
   );
-  const failedOn = failed.filter((node) => !clone.units.some((instance) => promotedOn(instance, false).includes(node)));
+  const failed: readonly PlacementNode[] = facts.nodes.filter(({ name }) => impaired.has(name));
+  const banned = failed.filter((node) => !clone.units.some((instance) => promotedOn(instance, false).includes(node)));
+  const failedOn = new Map(banned.map((node) => [node, impaired.get(node.name) ?? []]));
   const isUntried = (node: PlacementNode): boolean =>
     !failed.includes(node) && [...ratings.values()].some((each) => each[node.index]?.bans.length === 0);
   const isRetried =
@@ -37,7 +39,7 @@ export function promotedRole(facts: Facts, clone: ResourcePlaceable): Placeable 
     perNode: settings.promotedPerNode,
     parts: [{ id: clone.id, priority: clone.parts[0]?.priority ?? 0 }],
     critical: 1,
-    promotes: { clone, ratings, failedOn: new Set(failedOn), retriedOn: isRetried ? failed : [] },
+    promotes: { clone, ratings, failedOn, retriedOn: isRetried ? failed : [] },
   };
 }
 

@@ -10,6 +10,7 @@ import type { ClusterCommand } from '@nyx/contract';
 import { phraseText } from '../../reporting/phrases.ts';
 import { type Refusal, refusalFor } from '../../reporting/refusals.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
+import { EARLIER_ATTRIBUTES_LEVEL, hasEarlierAttributes } from '../state/earlier-attributes.ts';
 import type { Environment } from './context.ts';
 
 /** The highest feature level that this release supports. */
@@ -65,11 +66,12 @@ export function featureLevelRefusal({ nodes }: ClusterState, level: number): Ref
   return refusalFor('level-unsupported', { level, nodes: older.map(({ name }) => name) });
 }
 
-/** The feature level that a node needs in order to read the current and the proposed versions of `state`. */
+/** The feature level that a node needs in order to read `state`, with its current and proposed versions. */
 export function requiredFeatureLevel(state: ClusterState, environment: Environment): number {
   const documents = state.committed.version === null ? state.proposals : [state.committed, ...state.proposals];
   const readings = [...documents, ...(state.removal?.parts ?? [])].map(({ document }) =>
     environment.readDocument(document, phraseText('current-document')),
   );
-  return Math.max(1, ...readings.flatMap((reading) => (reading.ok ? [reading.featureLevel] : [])));
+  const ofRecords = hasEarlierAttributes(state) ? EARLIER_ATTRIBUTES_LEVEL : 1;
+  return Math.max(ofRecords, ...readings.flatMap((reading) => (reading.ok ? [reading.featureLevel] : [])));
 }

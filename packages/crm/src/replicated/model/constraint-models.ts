@@ -146,7 +146,7 @@ const promotionRestrictions = ({ committed }: ClusterState): readonly LocationCo
 export const promotionRestrictionId = (resource: string): string => `latest-data-of-${resource}`;
 
 /** Outweighs any stickiness except `must`. */
-const REACH_SCORE = 100_000;
+export const REACH_SCORE = 100_000;
 
 /** If clients cannot reach some nodes, services with a floating address prefer the other nodes. */
 function reachable(state: ClusterState, configuration: ClusterConfiguration): readonly LocationConstraint[] {

@@ -86,6 +86,8 @@ const InstanceFailure = ReadonlyFields({
   isUnproven: Type.Optional(Type.Literal(true)),
   /** The stop or demotion was part of a fallback, so it blocks the resource whatever its `on-fail` says. */
   isFromFallback: Type.Optional(Type.Literal(true)),
+  /** For a promotion: the attributes of other nodes that have changed since. See `earlier-attributes.ts`. */
+  earlierAttributes: Type.Optional(ReadonlyList(ReadonlyFields({ node: Text, name: Text, value: TextOrNull }))),
 });
 
 /** Whether the node may restart (or promote) the instance while a peer is unreachable. See `rules/ownership.ts`. */

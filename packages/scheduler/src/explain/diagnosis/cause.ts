@@ -20,6 +20,8 @@ export interface Cause {
   readonly isRoot?: boolean;
   /** True if the node is allowed but another node has a better score. */
   readonly isOutscored?: boolean;
+  /** True for the ban after a failed promotion, which rules a node out only while another one can serve. */
+  readonly isYieldingBan?: boolean;
   /** True if node scores decided the outcome, so they are worth displaying. */
   readonly isWeighed?: boolean;
   /** The colocation primary that the cause refers to. If that changes too, its reasons are the underlying causes. */
@@ -51,6 +53,10 @@ function* rootsFirst(causes: readonly Cause[], seen = new Set<Cause>()): Generat
 /** True if node scores decided any of the causes or their underlying causes. */
 export const anyWeighed = (causes: readonly Cause[]): boolean =>
   [...rootsFirst(causes)].some(({ isWeighed }) => isWeighed);
+
+/** Returns the bans after failed promotions among the causes and their underlying causes. */
+export const yieldingBansIn = (causes: readonly Cause[]): readonly Cause[] =>
+  [...rootsFirst(causes)].filter(({ isYieldingBan }) => isYieldingBan);
 
 /** Merges causes that have the same key, preserving their order. */
 export function mergeCauses(causes: readonly Cause[]): readonly Cause[] {

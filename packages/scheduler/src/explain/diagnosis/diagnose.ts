@@ -2,7 +2,7 @@
 import { listed, t } from '@nyx/foundation';
 import { stripInstance } from '../../model/names.ts';
 import type { ResourceAssignment } from '../../plan/schedule.ts';
-import { anyWeighed, type Cause, mergeCauses } from './cause.ts';
+import { anyWeighed, type Cause, mergeCauses, yieldingBansIn } from './cause.ts';
 import { whyChanged } from './changes.ts';
 import { whyNoFailover } from './failover.ts';
 import { describeOutcome, operationInProgress } from './outcome.ts';
@@ -97,8 +97,14 @@ function placed(
   if (free.length > 0) {
     const obstacles = whyNoFailover(lookup, resource, here);
     // Only the verdict promises a failover, because the scheduler knows neither the votes nor whether fencing works.
-    if (obstacles === null)
-      return healthyDiagnosis(t`${outcome}, and its constraints allow a failover to ${listed(free)}`);
+    if (obstacles === null) {
+      const whyNotThere = (node: string) =>
+        members.flatMap((member) => [...whyBanned(lookup, member, node), ...whyNotChosen(lookup, member, node)]);
+      return (
+        keptOffByPromotion(lookup, outcome, free, whyNotThere) ??
+        healthyDiagnosis(t`${outcome}, and its constraints allow a failover to ${listed(free)}`)
+      );
+    }
     // The resource could not fail over, but no cause was found to report, so the diagnosis does not mention failover.
     if (obstacles.length === 0) return healthyDiagnosis(outcome);
     return problemDiagnosis(t`${outcome}, and cannot fail over to any other node`, obstacles);
@@ -106,6 +112,20 @@ function placed(
   return others.length === 0
     ? healthyDiagnosis(outcome)
     : problemDiagnosis(t`${outcome}, and cannot fail over to any other node`, [...kept.values()].flat());
+}
+
+/** Names the ban after a failed promotion, or returns `null` if there is none on the nodes. */
+function keptOffByPromotion(
+  { model }: PlanIndex,
+  outcome: string,
+  nodes: readonly string[],
+  whyNotThere: (node: string) => readonly Cause[],
+): Diagnosis | null {
+  if (!model.failCounts.some(({ operation }) => operation === 'promote')) return null;
+  const bansOn = (node: string) => yieldingBansIn(whyNotThere(node));
+  const banned = nodes.filter((node) => bansOn(node).length > 0);
+  if (banned.length === 0) return null;
+  return problemDiagnosis(t`${outcome}, and a failed promotion keeps it off ${listed(banned)}`, banned.flatMap(bansOn));
 }
 
 /** True if only a dependent's other primary, such as a second volume, keeps the promotion off the node. That one can move too. */
@@ -131,9 +151,9 @@ function clonePlaced(
     return problemDiagnosis(t`${outcome}, and cannot be promoted on any other node`, unfit.flat());
   }
   const causes = missing.flatMap((node) => kept.get(node) ?? []);
-  return causes.length === 0
-    ? healthyDiagnosis(outcome)
-    : problemDiagnosis(t`${outcome}, but not on ${listed(missing)}`, causes);
+  if (causes.length > 0) return problemDiagnosis(t`${outcome}, but not on ${listed(missing)}`, causes);
+  const bans = yieldingBansIn(unfit.flat());
+  return bans.length > 0 ? problemDiagnosis(outcome, bans) : healthyDiagnosis(outcome);
 }
 
 /**

@@ -61,6 +61,14 @@ export const failureCause = (failure: NodeFailure): Cause =>
     }),
   });
 
+/** Explains the ban that a failed promotion leaves once its replica has been restarted. */
+export const failedPromotionCause = (failure: NodeFailure): Cause => ({
+  ...failureCause(failure),
+  isYieldingBan: true,
+  say: () =>
+    t`${failureWords(failure)}, so its promotion is banned there, except if no other node can run the service, and for one attempt after each new fault of the active node`,
+});
+
 /** Like {@link failureCause}, with a warning if an attempt or the cleanup could start the resource on damaged data. */
 function banCause({ model }: PlanIndex, failure: NodeFailure): Cause {
   const cause = failureCause(failure);

@@ -7,7 +7,7 @@ import { type Candidate, isMove, type LostBy, type Preference } from '../../plan
 import type { ResourceAssignment } from '../../plan/schedule.ts';
 import { preferenceWords } from '../words.ts';
 import { type Cause, mergeCauses, plainCause, remedy } from './cause.ts';
-import { failureCause, failureOn } from './failures.ts';
+import { failedPromotionCause, failureOn } from './failures.ts';
 import { moveRemedy, preferringLocation } from './locations.ts';
 import type { PlanIndex } from './plan-index.ts';
 import { whyPostponed } from './postponed.ts';
@@ -78,7 +78,7 @@ function rankingCauses(lookup: PlanIndex, pair: NodePair, { criterion, resource 
       return lookup
         .members(resource)
         .flatMap((each) => failureOn(lookup, each.resource, loser.node) ?? [])
-        .map(failureCause);
+        .map(failedPromotionCause);
     case 'priority':
       return said(t`the move would only serve ${resource}, which has a lower priority`);
     case 'outranked':

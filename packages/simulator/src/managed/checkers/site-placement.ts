@@ -1,6 +1,7 @@
 /** Checks the other parts of guarantee 25 on a site: where a volume is promoted, and that no service waits for nothing. */
-import type { OperationInFlight } from '@nyx/crm/core';
-import { Violation } from '../../checkers/checker.ts';
+import type { InputBody, OperationInFlight } from '@nyx/crm/core';
+import { entryOf, Violation } from '../../checkers/checker.ts';
+import type { AgentEnding } from '../world/host-agents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import { isPinnedTo, partsOf, type SiteService } from '../world/sites.ts';
@@ -10,6 +11,8 @@ import type { SiteFacts } from './site-facts.ts';
 
 /** Far longer than a result takes to reach the DC, and a plan to reach the nodes. */
 const IDLE_MS = 3000;
+/** How long clients must be unable to reach a host before that counts as a fault. */
+const UNREACHED_MS = 3000;
 
 export class PromotionsAreJustified implements ManagedChecker {
   readonly property = 'a promotion has the consent of the agent, and goes to the node that suits its own service';
@@ -23,6 +26,12 @@ export class PromotionsAreJustified implements ManagedChecker {
   readonly #flawless = new Map<string, { readonly sinceMs: number; readonly attraction: number }>();
   /** The host on which each service has run last. Its stickiness can outlast its stop. */
   readonly #lastHosts = new Map<SiteService, ManagedHost>();
+  /** The instances that count as promoted, as `HOST VOLUME`. One that has crashed does so until it is recovered. */
+  readonly #primaries = new Set<string>();
+  /** The end of each instance's last promotion, and the highest score of each primary since then. All by `HOST VOLUME`. */
+  readonly #attempts = new Map<string, { readonly endedMs: number; readonly highest: Map<string, number> }>();
+  /** The latest time during which clients could not reach each host. */
+  readonly #unreached = new Map<ManagedHost, { readonly fromMs: number; untilMs: number }>();
 
   constructor(cluster: ManagedCluster, facts: SiteFacts, { moved }: InterruptionsAreJustified) {
     this.#cluster = cluster;
@@ -36,14 +45,55 @@ export class PromotionsAreJustified implements ManagedChecker {
     const { nowMs } = this.#cluster.queue;
     for (const service of facts.site) {
       for (const host of facts.hosts) {
-        for (const volume of service.volumes)
-          if (facts.allowsPromotion(host, volume)) this.#allowedMs.set(`${host.name} ${volume}`, nowMs);
+        for (const volume of service.volumes) this.#noteScore(host, volume);
         const [key, attraction] = [`${host.name} ${service.id}`, facts.attraction(service, host)];
         if (!facts.isFlawless(service, host)) this.#flawless.delete(key);
         else if (this.#flawless.get(key)?.attraction !== attraction)
           this.#flawless.set(key, { sinceMs: nowMs, attraction });
       }
     }
+  }
+
+  #noteScore(host: ManagedHost, volume: string): void {
+    const key = `${host.name} ${volume}`;
+    if (this.#facts.allowsPromotion(host, volume)) this.#allowedMs.set(key, this.#cluster.queue.nowMs);
+    if (!this.#primaries.has(key)) return;
+    const score = this.#facts.scoreOf(host, volume) ?? 0;
+    for (const { highest } of this.#attempts.values()) highest.set(key, Math.max(score, highest.get(key) ?? score));
+  }
+
+  onAgent({ name }: ManagedHost, { kind, resource }: OperationInFlight, ending: AgentEnding | null): void {
+    const key = `${name} ${resource}`;
+    if (kind === 'demote' || kind === 'stop') this.#primaries.delete(key);
+    if (kind !== 'promote') return;
+    this.#primaries.add(key);
+    if (ending) this.#attempts.set(key, { endedMs: this.#cluster.queue.nowMs, highest: new Map() });
+  }
+
+  onStep(host: ManagedHost, input: InputBody): void {
+    if (input.type !== 'network-failure') return;
+    const { nowMs } = this.#cluster.queue;
+    const last = entryOf(this.#unreached, host, () => ({ fromMs: -Infinity, untilMs: -Infinity }));
+    if (!input.failure?.affectsClients) last.untilMs = Math.min(last.untilMs, nowMs);
+    else if (last.untilMs < Infinity) this.#unreached.set(host, { fromMs: nowMs, untilMs: Infinity });
+  }
+
+  onPowerLoss(host: ManagedHost): void {
+    this.#unreached.delete(host);
+    for (const volume of this.#facts.site.flatMap(({ volumes }) => volumes))
+      this.#primaries.delete(`${host.name} ${volume}`);
+  }
+
+  /** True if `other` has a fault for which the failed promotion of `volume` on `host` has not been repeated yet. */
+  #hasNewFault(other: ManagedHost, { volumes }: SiteService, host: ManagedHost, volume: string): boolean {
+    const facts = this.#facts;
+    const attempt = this.#attempts.get(`${host.name} ${volume}`);
+    const { fromMs = 0, untilMs = -Infinity } = this.#unreached.get(other) ?? {};
+    const isUnreached = untilMs >= this.#cluster.queue.nowMs - DISPATCH_MS;
+    if (isUnreached && (fromMs + UNREACHED_MS > (attempt?.endedMs ?? 0) || facts.instance(host, volume).failures === 1))
+      return true;
+    const scoreOf = (each: string): number => facts.scoreOf(other, each) ?? 0;
+    return volumes.some((each) => scoreOf(each) < (attempt?.highest.get(`${other.name} ${each}`) ?? -Infinity));
   }
 
   onActive(host: ManagedHost, resource: string, isActive: boolean): void {
@@ -68,8 +118,9 @@ export class PromotionsAreJustified implements ManagedChecker {
     // The node of a separated service need not be a choice, whether or not that service has arrived.
     const choices =
       facts.separatedFrom(service).length > 0 ? [] : facts.hosts.filter((to) => to !== host && isSteady(to));
-    if (choices[0] && facts.instance(host, resource).hasFailedPromotion)
-      throw violation(`where that has failed, although ${choices[0].name} can run ${service.id}`);
+    const sound = choices.find((to) => !this.#hasNewFault(to, service, host, resource));
+    if (sound && facts.instance(host, resource).hasFailedPromotion)
+      throw violation(`where that has failed, although ${sound.name} can run ${service.id} and has no new fault`);
 
     const better = choices.find((to) => facts.attraction(service, to) > facts.attraction(service, host));
     const isFree = this.#lastHosts.get(service) !== host && ![...this.#moved.values()].includes(service);
