@@ -42,6 +42,9 @@ importers:
       '@nyx/foundation':
         specifier: workspace:*
         version: link:../foundation
+      nodemailer:
+        specifier: 11.4.4
+        version: 11.4.4
       saxes:
         specifier: 6.0.0
         version: 6.0.0
@@ -2500,6 +2503,10 @@ packages:
   node-releases@2.0.75:
     resolution: {integrity: sha512-MM1JbmQBnMokbbIuejjwVjDZahYgdsf+afYduVqCl4A4+ZZZvw/iF/NBBW5Qb71VdwQrRNkMCvD857jjh+YfDQ==}
 
+  nodemailer@11.4.4:
+    resolution: {integrity: sha512-K0AgLu7qRq+5wZQT8q0BcecbU9DmVeim9y7Q6OgF3xpQSKOWIAxKce6wli2X91OUoP65r/vB7lJNebK1ww3pUQ==}
+    engines: {node: '>=20.0.0'}
+
   obug@3.0.0:
     resolution: {integrity: sha512-5vvB5+W7ePv+p3uqxi+RcW1XAzLW0/hxt3/4X4Lc4qHudzOhmBiBwOY6DRob4WnanAEGvNcLjF+KNOufrUoEQw==}
     engines: {node: '>=12.20.0'}
@@ -4591,6 +4598,8 @@ snapshots:
     optional: true
 
   node-releases@2.0.75: {}
+
+  nodemailer@11.4.4: {}
 
   obug@3.0.0: {}
 

@@ -411,9 +411,15 @@ export interface AlertPayload {
   readonly data: Readonly<Record<string, string | number | boolean | null>>;
 }
 
+export interface WebhookAddress {
+  readonly webhook: string;
+  /** The URL of the HTTP proxy through which the webhook is reached. */
+  readonly proxy?: string;
+}
+
 /** The destination of one alert, with secrets resolved. */
 export type AlertAddress =
-  | { readonly to: 'mattermost' | 'webhook'; readonly webhook: string }
+  | ({ readonly to: 'mattermost' | 'webhook' } & WebhookAddress)
   | { readonly to: 'mail'; readonly recipients: readonly string[] }
   | {
       readonly to: 'ocf';

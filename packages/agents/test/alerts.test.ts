@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { chmodSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -52,7 +53,14 @@ const webhook = (): string => `http://127.0.0.1:${(server.address() as AddressIn
 const send = (address: AlertAddress, payload = PAYLOAD): Promise<Delivery> =>
   fixture.agents({ mailProgram: fixture.path('sendmail') }).alerts.send({ address, payload, timeoutMs: 20_000 });
 
-const decoded = (base64: string): string => Buffer.from(base64, 'base64').toString();
+/** Reads the last mail with Python's parser, independently of the library that wrote it. */
+function lastMail(): { to: string; subject: string; text: string } {
+  const script = `import email, email.policy, json, sys
+mail = email.message_from_file(sys.stdin, policy=email.policy.strict)
+print(json.dumps({'to': mail['to'], 'subject': mail['subject'], 'text': mail.get_content()}))`;
+  expect(fixture.read('mail')).toMatch(/^([\x20-\x7e]{0,998}\n)+$/);
+  return JSON.parse(execFileSync('python3', ['-c', script], { input: fixture.read('mail'), encoding: 'utf8' }));
+}
 
 const program = (script: string): Extract<AlertAddress, { to: 'ocf' }> => {
   const path = fixture.initScript('alert', script);
@@ -115,7 +123,7 @@ test('service alerts omit the alert kind and event number, so that they read wel
   expect(posts).toMatchObject([{ attachments: [{ title: 'nyx', text, fallback: `nyx: ${text}` }] }]);
   fixture.program('sendmail', `cat > ${fixture.path('mail')}`);
   await send({ to: 'mail', recipients: ['root'] }, back);
-  expect(fixture.read('mail')).toContain(`Subject: Nyx nyx: ${text}\n`);
+  expect(lastMail().subject).toBe(`Nyx nyx: ${text}`);
 });
 
 test('every kind of recipient gets the time of the event and the link to the console', async () => {
@@ -146,11 +154,7 @@ test("sends mail through the host's sendmail and reports its errors", async () =
   fixture.program('sendmail', `printf '%s\n' "$@" > ${fixture.path('arguments')}; cat > ${fixture.path('mail')}`);
   expect(await send({ to: 'mail', recipients })).toEqual({ delivered: true });
   expect(fixture.read('arguments').trim().split('\n')).toEqual(['-i', '--', ...recipients]);
-  const [head = '', body = ''] = fixture.read('mail').split('\n\n');
-  expect(head.split('\n')).toContain('To: root, ops@example.org');
-  // The dash in the text is not ASCII, so the header must be encoded.
-  expect(head).toMatch(/^[\x20-\x7e\n]*$/);
-  expect(decoded(body).split('\r\n')[0]).toBe(PAYLOAD.text);
+  expect(lastMail()).toMatchObject({ to: 'root, ops@example.org', text: expect.stringContaining(PAYLOAD.text) });
   fixture.program('sendmail', 'echo "sendmail: fatal: the queue is full" >&2; exit 75');
   expect(await send({ to: 'mail', recipients })).toMatchObject({
     reason: expect.stringContaining('the queue is full'),
@@ -176,10 +180,20 @@ test("writes the text, title and subject in the recipient's language, in a mail 
   fixture.program('sendmail', `cat > ${fixture.path('mail')}`);
   await sendJapanese({ to: 'mail', recipients: ['root'] });
   expect(fixture.read('mail')).toMatch(/^([\x20-\x7e]{0,76}\n)+$/);
-  const [head = '', body = ''] = fixture.read('mail').split('\n\n');
-  const subject = [...head.matchAll(/=\?UTF-8\?B\?(.*)\?=/g)].map(([, word = '']) => decoded(word)).join('');
-  expect(subject).toBe(`Nyx nyx: フェンシング: ${text}`);
-  expect(decoded(body)).toContain(`${text}\r\n\r\nクラスタ: nyx\r\n`);
+  expect(lastMail().subject).toBe(`Nyx nyx: フェンシング: ${text}`);
+  expect(lastMail().text).toContain(`${text}\n\nクラスタ: nyx\n`);
+});
+
+test.each([
+  ['a long paragraph', 'The fence device does not answer. '.repeat(100)],
+  ['a long word', 'x'.repeat(3000)],
+  ['a long Japanese paragraph', 'フェンシングに失敗しました。'.repeat(100)],
+  ['the syntax of a mail', 'a=3D =?UTF-8?B?eA==?= \nBcc: other\n.\n'],
+])('a mail with %s and many recipients has short lines, and arrives unchanged', async (_, text) => {
+  const recipients = Array.from({ length: 60 }, (_, index) => `operator-${index}@example.org`);
+  fixture.program('sendmail', `cat > ${fixture.path('mail')}`);
+  await send({ to: 'mail', recipients }, { ...PAYLOAD, text });
+  expect(lastMail()).toMatchObject({ to: recipients.join(', '), text: expect.stringContaining(`${text}\n\ncluster:`) });
 });
 
 test('passes the event and the parameters to an alert agent in its environment', async () => {

@@ -250,10 +250,14 @@ const device = (id: string, names: readonly string[]): fc.Arbitrary<FenceDevice>
   );
 
 const receiver: fc.Arbitrary<AlertRecipient> = fc.oneof(
-  fc.record({
-    to: fc.constantFrom('mattermost', 'webhook'),
-    webhook: fc.oneof(fc.webUrl(), fc.constant({ secret: 'hook' })),
-  }),
+  fc.record(
+    {
+      to: fc.constantFrom('mattermost', 'webhook'),
+      webhook: fc.oneof(fc.webUrl(), fc.constant({ secret: 'hook' })),
+      proxy: fc.constantFrom('http://proxy.example.org:3128', { secret: 'hook' }),
+    },
+    { requiredKeys: ['to', 'webhook'] },
+  ),
   fc.record({
     to: fc.constant('mail'),
     recipients: fc.uniqueArray(fc.constantFrom('root', 'admin@example.org'), { minLength: 1 }),

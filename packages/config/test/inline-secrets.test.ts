@@ -28,6 +28,7 @@ test.each([
   `resources: { db: { agent: lsb:db, parameters-on: { a: { passwd: ${SECRET} } } } }`,
   `templates: { unused: { agent: lsb:db, parameters: { passwd: ${SECRET} } } }`,
   `alerts: { chat: { to: webhook, webhook: "http://chat/${SECRET}" } }`,
+  `alerts: { chat: { to: webhook, webhook: { secret: bmc }, proxy: "http://nyx:${SECRET}@proxy:3128" } }`,
   `alerts: { chat: { to: ocf, program: /a, recipients: ["https://hooks.slack.com/${SECRET}"] } }`,
   `${resource('a: b')}    clients: "http://10.0.0.9/?token=${SECRET}"`,
   `  b: { id: 2, links: [10.0.0.2], attributes: { bmc_password: ${SECRET} } }`,

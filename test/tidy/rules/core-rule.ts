@@ -23,6 +23,8 @@ const PURE_LIBRARIES: readonly string[] = [
   'saxes',
   '@noble/hashes/legacy.js',
   '@noble/hashes/utils.js',
+  'nodemailer/lib/mime-funcs',
+  'nodemailer/lib/qp',
   'protobufjs/minimal.js',
 ];
 

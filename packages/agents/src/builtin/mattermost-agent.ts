@@ -103,7 +103,7 @@ function startPost({ parameters, nodeName, resource }: BuiltinCall): MattermostP
 async function post(call: BuiltinCall): Promise<string> {
   await rm(receiptPath(call), { force: true });
   const timeoutMs = Math.max(1, Math.min(DELIVERY_MAX_MS, call.timeoutMs - RESERVE_MS));
-  const delivery = await postJson(call.parameters.webhook ?? '', startPost(call), timeoutMs, call.signal);
+  const delivery = await postJson({ webhook: call.parameters.webhook ?? '' }, startPost(call), timeoutMs, call.signal);
   call.signal.throwIfAborted();
   if (!delivery.delivered) return `the message was not delivered: ${delivery.reason}`;
   if (call.isRetry) await replaceFile(receiptPath(call), '', { isDurable: false });

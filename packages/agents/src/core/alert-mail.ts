@@ -1,34 +1,19 @@
 /** Formats an event as an RFC 5322 email in UTF-8. The Auto-Submitted header (RFC 3834) prevents automatic replies. */
 
 import { t } from '@nyx/foundation';
+import { encodeWords, foldLines } from 'nodemailer/lib/mime-funcs';
+import { encode, wrap } from 'nodemailer/lib/qp';
 import type { AlertPayload } from '../contract.ts';
 import { alertLabel } from './alert-label.ts';
 
 const SUBJECT_MAX = 120;
-/** A line with an RFC 2047 encoded word may have at most 76 characters, including the name of the header. */
-const ENCODED_BYTES_MAX = 39;
+/** With the name of the header, an RFC 2047 encoded word must fit in a line of 76 characters. */
+const ENCODED_WORD_MAX = 64;
 
-const bytesOf = (text: string): Uint8Array => new TextEncoder().encode(text);
-const base64Of = (text: string): string =>
-  btoa(Array.from(bytesOf(text), (byte) => String.fromCharCode(byte)).join(''));
-
-/** Formats `text` as a one-line header value, with RFC 2047 encoding if it is not ASCII. */
-function headerText(text: string): string {
-  const line = text.replaceAll(/\s+/g, ' ').slice(0, SUBJECT_MAX);
-  if (/^[\x20-\x7e]*$/.test(line)) return line;
-  const words: string[] = [];
-  let word = '';
-  for (const character of line) {
-    if (bytesOf(word + character).length > ENCODED_BYTES_MAX) {
-      words.push(word);
-      word = '';
-    }
-    word += character;
-  }
-  return [...words, word].map((each) => `=?UTF-8?B?${base64Of(each)}?=`).join('\n ');
-}
-
-/** Returns the complete email with Unix line endings, to be passed to sendmail on stdin. */
+/**
+ * Returns the email with Unix line endings, to be passed to sendmail on stdin, which adds the sender, the date and the
+ * message ID. The text and the subject are encoded as ASCII in short lines, which every relay accepts.
+ */
 export function alertMail(payload: AlertPayload, recipients: readonly string[]): string {
   const facts: readonly (readonly [string, string | null])[] = [
     [t`cluster`, payload.cluster],
@@ -46,17 +31,20 @@ export function alertMail(payload: AlertPayload, recipients: readonly string[]):
     t`For earlier events, run: [[nyxctl events]]`,
     '',
   ].join('\n');
-  // Not every relay passes 8-bit text, and a Japanese paragraph can exceed the line limit of 998 bytes.
-  const isAscii = /^\p{ASCII}*$/u.test(body);
   const label = alertLabel(payload);
+  const subject = `Nyx ${payload.cluster}: ${label === null ? '' : `${label}: `}${payload.text}`;
   return [
-    `To: ${recipients.join(', ')}`,
-    `Subject: ${headerText(`Nyx ${payload.cluster}: ${label === null ? '' : `${label}: `}${payload.text}`)}`,
+    foldLines(`To: ${recipients.join(', ')}`),
+    foldLines(
+      `Subject: ${encodeWords(subject.replaceAll(/\s+/g, ' ').slice(0, SUBJECT_MAX), 'B', ENCODED_WORD_MAX, true)}`,
+    ),
     'Auto-Submitted: auto-generated',
     'MIME-Version: 1.0',
     'Content-Type: text/plain; charset=utf-8',
-    `Content-Transfer-Encoding: ${isAscii ? '8bit' : 'base64'}`,
+    'Content-Transfer-Encoding: quoted-printable',
     '',
-    isAscii ? body : base64Of(body.replaceAll('\n', '\r\n')).replace(/.{1,76}/g, '$&\n'),
-  ].join('\n');
+    wrap(encode(body)),
+  ]
+    .join('\n')
+    .replaceAll('\r\n', '\n');
 }

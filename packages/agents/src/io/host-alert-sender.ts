@@ -12,7 +12,6 @@ import { mattermostAlert } from '../builtin/mattermost-alert.ts';
 import { isWebhookAddress, postJson } from '../builtin/post-json.ts';
 import type { AlertAddress, AlertDelivery, AlertPayload, AlertSender, Delivery } from '../contract.ts';
 import { alertEnvironment } from '../core/alert-environment.ts';
-import { alertMail } from '../core/alert-mail.ts';
 import { errorSummaryLine } from '../core/error-summary-line.ts';
 import { printableTail } from '../core/printable-text.ts';
 import { webhookBody } from '../core/webhook-body.ts';
@@ -50,18 +49,21 @@ export class HostAlertSender implements AlertSender {
     switch (address.to) {
       case 'mattermost':
         return postJson(
-          address.webhook,
+          address,
           localize(() => mattermostAlert({ ...payload, text })),
           timeoutMs,
         );
       case 'webhook':
-        return postJson(address.webhook, webhookBody(payload), timeoutMs);
-      case 'mail':
+        return postJson(address, webhookBody(payload), timeoutMs);
+      case 'mail': {
+        // Most clusters send no mail, and should not keep its library in memory.
+        const { alertMail } = await import('../core/alert-mail.ts');
         return this.#mail(
           address.recipients,
           localize(() => alertMail(payload, address.recipients)),
           timeoutMs,
         );
+      }
       case 'ocf':
         return this.#runAlertAgent(address, payload, timeoutMs);
     }

@@ -278,7 +278,7 @@ export const alertAdd: Command = {
   argumentsUsage: 'ALERT KIND KEY=VALUE...',
   options: ADD_OPTIONS,
   details: [
-    'KIND is mattermost or webhook (with webhook=ADDRESS), mail (with recipients=[ADDRESS,...]), or ocf for an alert agent (with program=PATH).',
+    'KIND is mattermost or webhook (with webhook=ADDRESS, and optionally proxy=URL), mail (with recipients=[ADDRESS,...]), or ocf for an alert agent (with program=PATH).',
     'By default, an alert is sent when a service goes down or recovers, and when a problem has lasted a minute or is resolved; an ocf alert ' +
       marked`agent receives fencing, node and operation events instead. To choose other kinds of events, use events=[...]. For Japanese alerts, add language=ja. To send a test message: [[nyxctl alert test ALERT]]`,
   ],

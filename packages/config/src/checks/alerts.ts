@@ -8,16 +8,16 @@ import { type CheckContext, pathName, readEntriesOf } from './check-context.ts';
 
 type Alert = NonNullable<NonNullable<PartialDocument['alerts']>[string]>;
 type Kind = NonNullable<Alert['to']>;
-type AddressKey = 'webhook' | 'recipients' | 'program' | 'parameters' | 'user';
+type AddressKey = 'webhook' | 'proxy' | 'recipients' | 'program' | 'parameters' | 'user';
 
 /** The keys that each recipient type accepts. The first key is required. */
 const ADDRESSED_BY: Readonly<Record<Kind, readonly [AddressKey, ...AddressKey[]]>> = {
-  mattermost: ['webhook'],
-  webhook: ['webhook'],
+  mattermost: ['webhook', 'proxy'],
+  webhook: ['webhook', 'proxy'],
   mail: ['recipients'],
   ocf: ['program', 'recipients', 'parameters', 'user'],
 };
-const ADDRESS_KEYS: readonly AddressKey[] = ['webhook', 'recipients', 'program', 'parameters', 'user'];
+const ADDRESS_KEYS: readonly AddressKey[] = ['webhook', 'proxy', 'recipients', 'program', 'parameters', 'user'];
 
 const EXAMPLES: Readonly<Partial<Record<AddressKey, string>>> = {
   webhook: 'webhook: { secret: NAME }',
@@ -73,7 +73,11 @@ function checkKeys({ places, problems }: CheckContext, id: string, to: Kind): vo
   }
 }
 
-function checkAddresses({ places, problems }: CheckContext, id: string, { to, webhook, recipients }: Alert): void {
+function checkAddresses(
+  { places, problems }: CheckContext,
+  id: string,
+  { to, webhook, proxy, recipients }: Alert,
+): void {
   const path = ['alerts', id, 'webhook'];
   if (typeof webhook === 'string' && !/^https?:\/\/[^\s/]+/.test(webhook)) {
     problems.report(places.value(path), {
@@ -81,6 +85,17 @@ function checkAddresses({ places, problems }: CheckContext, id: string, { to, we
       message: t`${pathName(path)} is not a URL`,
       allowed: t`a URL that begins with https:// or http://, or { secret: NAME }`,
       remedy: t`Enter the webhook's URL. Preferably store it in a secret, because anyone who knows the URL can post to it.`,
+    });
+  }
+  if (typeof proxy === 'string' && !/^https?:\/\/[^\s/]+\/?$/.test(proxy)) {
+    const place = ['alerts', id, 'proxy'];
+    // Without a scheme, a password in the value is not recognized as one.
+    problems.conceal(places.value(place));
+    problems.report(places.value(place), {
+      code: 'NYX_CONFIG_WRONG_VALUE',
+      message: t`${pathName(place)} is not the URL of a proxy`,
+      allowed: t`a URL that begins with https:// or http://, or { secret: NAME }`,
+      remedy: t`Write the proxy as \`http://HOST:PORT\`. If the URL has a password, store the URL in a secret.`,
     });
   }
   for (const [index, recipient] of to === 'mail' ? (recipients ?? []).entries() : []) {

@@ -76,6 +76,7 @@ export function secretUses(document: PartialDocument): readonly (readonly [Path,
     ]),
     ...readEntriesOf(document.alerts).flatMap(([id, alert]) => [
       [['alerts', id, 'webhook'], alert.webhook] as const,
+      [['alerts', id, 'proxy'], alert.proxy] as const,
       ...parametersAt(['alerts', id], alert.parameters),
     ]),
   ];

@@ -16,7 +16,8 @@ export function checkInlineSecrets({ document, places, problems }: CheckContext)
   visitTexts(document, [], (text, path) => {
     const name = String(path.at(-1));
     if (!isFreeText(path) || !hasSecret(name, text)) return;
-    const acceptsReference = path.at(-2) === 'parameters' || path.at(-3) === 'parameters-on' || name === 'webhook';
+    const acceptsReference =
+      path.at(-2) === 'parameters' || path.at(-3) === 'parameters-on' || ['webhook', 'proxy'].includes(name);
     problems.conceal(places.value(path));
     if (problems.hasProblemAt(places.value(path))) return;
     problems.report(places.value(path), {

@@ -294,9 +294,9 @@ const toAlert = (id: string, value: NonNullable<DocumentValue['alerts']>[string]
 
 /** `checks/alerts.ts` has verified that the keys required for the recipient type are present. */
 function toReceiver(value: NonNullable<DocumentValue['alerts']>[string]): AlertRecipient {
-  const { to, webhook = '', program = '', recipients = [], parameters = {}, user = null } = value;
+  const { to, webhook = '', proxy, program = '', recipients = [], parameters = {}, user = null } = value;
   if (to === 'ocf') return { to, program, recipients, parameters, user };
-  return to === 'mail' ? { to, recipients } : { to, webhook };
+  return to === 'mail' ? { to, recipients } : { to, webhook, ...(proxy !== undefined && { proxy }) };
 }
 
 function multicast(transport: DocumentValue['transport'] = 'unicast'): ClusterConfiguration['multicast'] {

@@ -12,6 +12,7 @@ const SENSITIVE_KEYS: readonly string[] = [
   'primitive',
   'group',
   'webhook',
+  'proxy',
   'recipients',
   'clients',
 ];

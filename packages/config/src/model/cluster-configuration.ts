@@ -357,7 +357,7 @@ export type AlertEvent = (typeof ALERT_EVENTS)[number];
 
 /** An alert recipient: a Mattermost channel, a JSON webhook, email addresses, or a Pacemaker-style alert agent. */
 export type AlertRecipient =
-  | { readonly to: 'mattermost' | 'webhook'; readonly webhook: ParameterValue }
+  | { readonly to: 'mattermost' | 'webhook'; readonly webhook: ParameterValue; readonly proxy?: ParameterValue }
   | { readonly to: 'mail'; readonly recipients: readonly string[] }
   | {
       readonly to: 'ocf';

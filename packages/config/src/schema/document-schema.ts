@@ -373,6 +373,12 @@ const AlertSchema = Mapping({
     'The recipient type: a Mattermost channel, a webhook that accepts JSON, email, or a Pacemaker-style alert agent.',
   ),
   webhook: Type.Optional(ParameterText),
+  proxy: Type.Optional(
+    Type.Union([...ParameterText.anyOf], {
+      description: 'The URL of the HTTP proxy through which the webhook is reached. Default: none.',
+      nyx: { since: 2 },
+    }),
+  ),
   recipients: Type.Optional(
     Type.Array(VerbatimText, {
       minItems: 1,

@@ -114,7 +114,10 @@ async function addressesOf(
 ): Promise<readonly AlertAddress[]> {
   const resolve = (value: ParameterValue) => (typeof value === 'string' ? value : resolveSecret(value.secret));
   if (receiver.to === 'mail') return [receiver];
-  if (receiver.to !== 'ocf') return [{ to: receiver.to, webhook: await resolve(receiver.webhook) }];
+  if (receiver.to !== 'ocf') {
+    const { to, webhook, proxy } = receiver;
+    return [{ to, webhook: await resolve(webhook), ...(proxy !== undefined && { proxy: await resolve(proxy) }) }];
+  }
   const { to, program, user } = receiver;
   const resolved = Object.entries(receiver.parameters).map(
     async ([name, value]) => [name, await resolve(value)] as const,

@@ -27,7 +27,11 @@ export function secretUses(
     ...fencing.devices.flatMap(({ id, parameters }) => usesOf('fence-device', id, Object.values(parameters))),
     ...alerts.flatMap(({ id, receiver }) => {
       if (receiver.to === 'mail') return [];
-      return usesOf('alert', id, receiver.to === 'ocf' ? Object.values(receiver.parameters) : [receiver.webhook]);
+      return usesOf(
+        'alert',
+        id,
+        receiver.to === 'ocf' ? Object.values(receiver.parameters) : [receiver.webhook, receiver.proxy ?? ''],
+      );
     }),
     ...usesOf('witness', 'witness', witness?.location.secret ? [{ secret: witness.location.secret }] : []),
   ];

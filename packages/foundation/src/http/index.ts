@@ -1,5 +1,5 @@
 /**
- * Reads HTTP messages from peers that may send any amount, in any form.
+ * The HTTP client of the daemons: whom it trusts, and how it reads from peers that may send any amount, in any form.
  *
  * The manager parses responses on the thread that makes its decisions. A limit on the body alone does not protect that
  * thread: a server can also send interim responses or chunk headers without end, or a body in chunks of one byte.
@@ -69,13 +69,47 @@ export function readBoundedBody(message: IncomingMessage, bytesMax: number): Pro
   });
 }
 
+let hasSystemCas = false;
+
+/**
+ * Adds the system's CAs to those of Node.js, for each later TLS connection of this thread that names no CA of its own.
+ * Node.js reads them once per process. Parsing them blocks the thread, so that waits for the first connection.
+ */
+export function trustSystemCas(): void {
+  if (hasSystemCas) return;
+  const tls = process.getBuiltinModule('node:tls');
+  // Debian has each CA in a bundle and in a file of its own, and Node.js reads both.
+  tls.setDefaultCACertificates([...new Set([...tls.getCACertificates('default'), ...tls.getCACertificates('system')])]);
+  hasSystemCas = true;
+}
+
+interface Options extends RequestOptions {
+  readonly rejectUnauthorized?: false;
+  readonly proxy?: URL | undefined;
+}
+
 /** Creates a request for an `http:` or `https:` URL. Redirects are not followed. */
-export const requestFor = (url: URL, options: RequestOptions & { readonly rejectUnauthorized?: false }) =>
+export function requestFor(url: URL, { proxy, ...options }: Options): ClientRequest {
+  const isSecure = url.protocol === 'https:';
+  if ((isSecure && options.rejectUnauthorized !== false) || proxy?.protocol === 'https:') trustSystemCas();
   // An `import` of `node:http` reads every export, and one of them loads a second HTTP client that Nyx does not use.
-  (url.protocol === 'https:' ? process.getBuiltinModule('node:https') : process.getBuiltinModule('node:http')).request(
-    url,
-    options,
-  );
+  const { Agent, request } = isSecure ? process.getBuiltinModule('node:https') : process.getBuiltinModule('node:http');
+  if (proxy === undefined) return request(url, options);
+  const agent = new Agent({ proxyEnv: { http_proxy: proxy.href, https_proxy: proxy.href } });
+  const connect = agent.createConnection.bind(agent);
+  // Until a tunnel is complete, Node.js ignores the signal. It also leaves the connection open if the proxy refuses.
+  agent.createConnection = (settings, done) => {
+    const socket = connect(settings, (error, tunnel) => {
+      done?.(error, tunnel);
+      if (error) socket?.destroy();
+    });
+    options.signal?.addEventListener('abort', () => {
+      if (socket) done?.(options.signal?.reason, socket.destroy());
+    });
+    return socket;
+  };
+  return request(url, { ...options, agent });
+}
 
 /** Sends `request`, returns the status code, and closes the connection without reading the body. See {@link responseTo}. */
 export async function statusOf(request: ClientRequest, payload?: string): Promise<number> {

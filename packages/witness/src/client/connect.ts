@@ -2,21 +2,20 @@
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { connect as connectTcp, isIP, type Socket } from 'node:net';
-import { connect as connectTls, createSecureContext, getCACertificates, type SecureContext, TLSSocket } from 'node:tls';
+import { connect as connectTls, createSecureContext, type SecureContext, TLSSocket } from 'node:tls';
 import { NyxError, t } from '@nyx/foundation';
 import { LastGood } from '@nyx/foundation/files';
+import { trustSystemCas } from '@nyx/foundation/http';
 import type { StoreLocation } from './store.ts';
 
-/** Parsing the system's CAs blocks the thread for tens of milliseconds, so it is done once. */
-let systemContext: SecureContext | undefined;
 /** By path. A node whose disk has failed must still reach the witness. */
 const caFiles = new Map<string, LastGood<Buffer>>();
 
 async function contextFor({ fingerprint, caFile }: StoreLocation): Promise<SecureContext> {
   if (fingerprint !== null) return createSecureContext({ ca: [] });
   if (caFile === null) {
-    systemContext ??= createSecureContext({ ca: [...getCACertificates('default'), ...getCACertificates('system')] });
-    return systemContext;
+    trustSystemCas();
+    return createSecureContext();
   }
   const ca = caFiles.get(caFile) ?? new LastGood<Buffer>(() => readFile(caFile));
   caFiles.set(caFile, ca);
