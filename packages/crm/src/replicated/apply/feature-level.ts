@@ -12,6 +12,7 @@ import { type Refusal, refusalFor } from '../../reporting/refusals.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { DATABASE_LEVEL } from '../state/database-record.ts';
 import { hasDatabaseContent } from '../state/databases.ts';
+import { EARLIER_ATTRIBUTES_LEVEL, hasEarlierAttributes } from '../state/earlier-attributes.ts';
 import type { Environment } from './context.ts';
 
 /** The highest feature level that this release supports. */
@@ -70,12 +71,15 @@ export function featureLevelRefusal({ nodes }: ClusterState, level: number): Ref
   return refusalFor('level-unsupported', { level, nodes: older.map(({ name }) => name) });
 }
 
-/** The feature level that a node needs in order to read the current and the proposed versions of `state`. */
+/** The feature level that a node needs in order to read `state`, with its current and proposed versions. */
 export function requiredFeatureLevel(state: ClusterState, environment: Environment): number {
   const documents = state.committed.version === null ? state.proposals : [state.committed, ...state.proposals];
   const readings = [...documents, ...(state.removal?.parts ?? [])].map(({ document }) =>
     environment.readDocument(document, phraseText('current-document')),
   );
-  const stored = hasDatabaseContent(state) ? DATABASE_LEVEL : 1;
-  return Math.max(stored, ...readings.flatMap((reading) => (reading.ok ? [reading.featureLevel] : [])));
+  const ofRecords = [
+    hasEarlierAttributes(state) ? EARLIER_ATTRIBUTES_LEVEL : 1,
+    hasDatabaseContent(state) ? DATABASE_LEVEL : 1,
+  ];
+  return Math.max(...ofRecords, ...readings.flatMap((reading) => (reading.ok ? [reading.featureLevel] : [])));
 }
