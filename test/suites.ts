@@ -27,6 +27,8 @@ const SLOW: readonly string[] = [
   'packages/import/test/operations.test.ts',
   // Runs real database servers.
   'packages/agents/test/redis-driver.test.ts',
+  // It starts dozens of database servers.
+  'packages/agents/test/postgresql-driver.test.ts',
   // Slow because it first builds an installation.
   'packages/crm/test/query-worker/installed-worker.test.ts',
   // Every routine procedure runs in dozens of simulated clusters.

@@ -39,7 +39,7 @@ export interface ServerState {
 /** The first OID that `initdb` does not use. */
 const FIRST_USER_OID = 16384;
 
-/** A base backup streams WAL too, but reports no position on disk. */
+/** A base backup streams WAL too, through a slot with its own name or without a position on disk. */
 const stateQuery = (peer: string): string => `SELECT to_json(state) FROM pg_is_in_recovery() AS standby, LATERAL (SELECT
   standby AS "isStandby",
   (SELECT system_identifier::text FROM pg_control_system()) AS system,
@@ -55,7 +55,8 @@ const stateQuery = (peer: string): string => `SELECT to_json(state) FROM pg_is_i
   current_setting('synchronous_standby_names') AS "standbyNames",
   current_setting('synchronous_commit') IN ('on', 'remote_apply') AS "waitsForFlush",
   (SELECT max(flush_lsn) - '0/0' FROM pg_stat_replication
-    WHERE lower(application_name) = lower(${literal(peer)}) AND state IN ('catchup', 'streaming')) AS confirmed,
+    WHERE lower(application_name) = lower(${literal(peer)}) AND state IN ('catchup', 'streaming')
+      AND pid NOT IN (SELECT active_pid FROM pg_replication_slots WHERE active AND slot_name = 'pg_basebackup_' || active_pid)) AS confirmed,
   (SELECT json_agg(concat(pid, ' ', backend_xid, ' ', query_start)) FROM pg_stat_get_activity(NULL)
     WHERE wait_event = 'SyncRep') AS waiting,
   current_setting('nyx.link', true) AS link,

@@ -59,7 +59,7 @@ export class PostgresqlServer implements DatabaseServer {
       ...facts,
       role: 'replica',
       // A standby acknowledges only WAL that is on its disk.
-      run: 'durable',
+      run: '',
       // Two timelines can have the same number, so only a stream shows that a position is one of the primary's.
       position: link === 'streaming' ? position : null,
       link,
@@ -120,6 +120,8 @@ export class PostgresqlServer implements DatabaseServer {
 
   async promote(call: DriverCall): Promise<void> {
     const [installation, { signal }] = [this.#installation, call];
+    // A standby that has paused for a low limit ignores a promotion.
+    if (this.#pause !== null) await this.applyReceived(call);
     await this.#mode.require(call);
     // Its own wait would look only ten times a second.
     await this.#session.ask('SELECT pg_promote(false) WHERE pg_is_in_recovery();', signal);

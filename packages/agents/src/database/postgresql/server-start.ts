@@ -31,10 +31,11 @@ const LIMITS = {
 };
 
 /**
- * `postgresql.auto.conf` outranks Nyx's file, and a copy or a rewind brings the peer's. No server is running, and after a
- * boot the old PID can belong to another process of this user, which PostgreSQL would take for a server.
+ * `postgresql.auto.conf` outranks Nyx's file, and a copy or a rewind brings the peer's. No server is running, but
+ * PostgreSQL would take the PID in an old lock file for one, if it belongs to a zombie or to another process of this user.
  */
 const PREPARE = `cd "$1"; rm -f postmaster.pid
+[ ! "$(sed -n 2p "$3" 2>/dev/null)" -ef . ] || rm -f "$3"
 if [ -e backup_label ]; then rm -f ${ORIGINAL_MARK}; elif [ ! -e standby.signal ]; then : >${ORIGINAL_MARK}; fi
 : >standby.signal
 file=postgresql.auto.conf; : >>$file
@@ -102,7 +103,8 @@ export class ServerStart {
   async #launch(raised: readonly Limit[]): Promise<boolean> {
     const [installation, { peer, programs, signal }] = [this.#installation, this.#call];
     const names = `synchronous_standby_names = ${literal(confirmedNames(peer))}`;
-    await installation.script(PREPARE, [installation.datadir, names], signal);
+    const socketLock = join(installation.socketDirectory, `.s.PGSQL.${installation.port}.lock`);
+    await installation.script(PREPARE, [installation.datadir, names, socketLock], signal);
     // The hints are for `pg_rewind`. These options follow the site's own, and so replace them.
     const settings = ['hot_standby=on', 'wal_log_hints=on', ...raised.map(({ name, needed }) => `${name}=${needed}`)];
     const options = `${installation.startOptions} -c "config_file=$file" -c ${settings.join(' -c ')}`;
