@@ -51,6 +51,9 @@ export const RUN_SEPARATELY = [
 export const NAMES: readonly string[] = [
   'nyxctl alert add',
   'nyxctl config apply',
+  'nyxctl database add',
+  'nyxctl database promote',
+  'nyxctl database rebuild',
   'nyxctl node fence',
   'nyxctl fence-device add',
   'nyxctl fence-device test',
@@ -60,6 +63,7 @@ export const NAMES: readonly string[] = [
   'nyxctl recover --confirm',
   'nyxctl node remove',
   'nyxctl replicate',
+  'nyxctl secret set',
   'nyxctl stop',
   'nyxctl why',
   'nyxctl witness add',

@@ -67,6 +67,7 @@ const SOFTWARE: readonly Need[] = [
     package: `postgresql-${POSTGRESQL_VERSION}`,
     programs: [`/usr/lib/postgresql/${POSTGRESQL_VERSION}/bin/postgres`, 'pg_createcluster', 'psql'],
   },
+  // For the upgrade of a site that runs the stock agents, and the check of their calls.
   { package: 'resource-agents-paf', programs: [`${AGENTS}/pgsqlms`] },
   { package: 'apache2', programs: ['apache2'] },
   { package: 'logrotate', programs: ['logrotate'] },
