@@ -12,7 +12,7 @@ const ELSEWHERE = [
   ['The absent host may have newer DRBD data', DRBD_GUIDE, 'last-survivor-lost'],
   ['Split brain', DRBD_GUIDE, 'split-brain'],
   ['The remaining host cannot win', 'test/namespaces/witness/witness.test.ts', 'recover overrides the record'],
-  ['A MariaDB replica', 'test/namespaces/recipes/databases/mariadb.ts', 'A MariaDB replica fails with error 1236'],
+  ['A database replica', 'test/namespaces/recipes/databases/faults.ts', 'discarded-log'],
 ] as const;
 
 test.each(ELSEWHERE)('the test of "%s" is in %s', (_title, path, name) => {

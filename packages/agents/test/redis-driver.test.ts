@@ -21,8 +21,6 @@ import type { DatabaseContext, DatabaseFacts, DatabaseOrder } from '../src/datab
 import { type DriverCall, NEEDS_COPY } from '../src/database/driver.ts';
 import { LocalDatabase } from '../src/database/local-database.ts';
 import { redisDriver } from '../src/database/redis/redis-driver.ts';
-import { readKernelFile } from '../src/host/kernel-files.ts';
-import { processIds } from '../src/host/process-identity.ts';
 
 const PASSWORD = 'pass "word" 7';
 const DEADLINE = { timeout: 30_000, interval: 50 };
@@ -145,7 +143,7 @@ describe.runIf(isRunnable)('a Redis server', { timeout: 60_000 }, () => {
     expect(await node.ask('SET a 1')).toMatch(/^NOREPLICAS/);
     await node.order({ type: 'synchronize', isOn: false });
     expect(await node.ask('SET a 1\nCONFIG GET appendfsync')).toBe('OK\nappendfsync\nalways');
-    expect(processIds().filter((pid) => readKernelFile(`/proc/${pid}/cmdline`).includes(PASSWORD))).toEqual([]);
+    expect(shell('ps -ww -u redis -o args')).not.toContain(PASSWORD);
   });
 
   test('writes alone after a promotion in a cluster with an earlier release', async () => {

@@ -204,6 +204,13 @@ export const COMMANDS: readonly TableSection[] = [
       ...entriesOf(() => import('./commands/replicate.ts'), {
         replicate: state('replicate', 'Set up DRBD replication between two nodes'),
       }),
+      ...entriesOf(() => import('./commands/database-add.ts'), {
+        databaseAdd: state('database add', 'Set up a replicated database on two nodes'),
+      }),
+      ...entriesOf(() => import('./commands/database.ts'), {
+        databaseRebuild: action('database rebuild', "Give a replica a new copy of the primary's data"),
+        databasePromote: state('database promote', 'Choose the primary of a database'),
+      }),
       ...entriesOf(() => import('./commands/import.ts'), {
         importCommand: action('import', 'Convert a Pacemaker configuration'),
       }),

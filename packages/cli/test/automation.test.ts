@@ -50,6 +50,8 @@ const NEEDS_MORE = [
   'fence-device measure beta',
   'failover test',
   'daemon stop',
+  'database rebuild db',
+  'database promote db beta',
   'announce-restart',
   'key rotate',
   'reload',
@@ -62,7 +64,7 @@ const NEEDS_MORE = [
   'witness remove',
 ];
 /** These act on the host that runs the test, so only their usage errors are checked here. */
-const USES_HOST = ['setup', 'join', 'restore', 'replicate', 'import', 'report'];
+const USES_HOST = ['setup', 'join', 'restore', 'replicate', 'database add', 'import', 'report'];
 const WORKS_OFFLINE = ['key generate', 'config check', 'config schema', 'completion', 'doctor'];
 const STREAMS = ['events', 'outages'];
 

@@ -19,9 +19,9 @@ import { DRAFT_OPTIONS, submitDraft } from '../changes/draft.ts';
 import type { Command, GivenOptions } from '../command.ts';
 import { isPeerBetter } from '../drbd/initializing-node.ts';
 import { type DiskHost, prepareReplica } from '../drbd/replicated-disk.ts';
-import { replicationSecret } from '../drbd/replication-secret.ts';
 import { deviceOf, stableDiskName } from '../drbd/stable-disk-name.ts';
 import { EXIT } from '../exit-code.ts';
+import { sharedSecret } from '../host/shared-secret.ts';
 
 const RESOURCES = '/etc/drbd.d';
 const SUFFIX = '.res';
@@ -29,9 +29,9 @@ const KERNEL_SETTINGS = '/etc/sysctl.d/nyx-replication.conf';
 const LOOK_EVERY_MS = 500;
 
 /** Returns a {@link DiskHost} for this host that announces each change before making it. */
-const hostOf = (announce: (step: string) => void, sharedSecret: DiskHost['sharedSecret']): DiskHost => ({
+const hostOf = (announce: (step: string) => void, secret: DiskHost['sharedSecret']): DiskHost => ({
   deviceOf,
-  sharedSecret,
+  sharedSecret: secret,
   async ask(program, words) {
     try {
       return (await promisify(execFile)(program, words)).stdout;
@@ -64,6 +64,14 @@ const hostOf = (announce: (step: string) => void, sharedSecret: DiskHost['shared
   },
   pause: () => pause(LOOK_EVERY_MS),
 });
+
+const drbdSecret = (name: string, isInUse: boolean) =>
+  ({
+    secret: `drbd-${name}`,
+    kind: 'drbd',
+    isInUse,
+    remedy: `Copy /etc/drbd.d/${name}.res from the other host with mode 600, enter this host's disk in it, and repeat the command.`,
+  }) as const;
 
 /** Creates the mount point, and keeps systemd from starting DRBD at boot. */
 async function prepareHost(host: DiskHost, directory: string, announce: (step: string) => void): Promise<void> {
@@ -258,7 +266,7 @@ export const replicate: Command = {
       steps.push(step);
       terminal.print(terminal.styles.dim(`  ${step}`));
     };
-    const host = hostOf(announce, () => replicationSecret(context.api(), document, name, isInUse));
+    const host = hostOf(announce, () => sharedSecret(context.api(), document, drbdSecret(name, isInUse)));
     await prepareHost(host, directory, announce);
     const other = Object.keys(addresses).find((node) => node !== seenBy) ?? '';
     const layouts = (await context.api().drbdLayouts()).find(({ node }) => node === other)?.layouts ?? null;

@@ -3,6 +3,7 @@
 import type { FailureDetection, OperationInProgress, ResourceState, ResourceStatus, StatusView } from '@nyx/contract';
 import { formatDuration, listedInFull, marked, printableMessage } from '@nyx/foundation';
 import type { Styles } from '../terminal/terminal.ts';
+import { replicaLines } from './database-lines.ts';
 import { isActiveTwice, placeWords } from './places.ts';
 import type { ScreenOptions } from './screen-options.ts';
 import { columnWidth, hangingText, widest } from './text.ts';
@@ -191,14 +192,17 @@ export function resourcesLines(status: StatusView, { columns, styles, showsDetai
   return resources.flatMap((resource) => {
     const { group } = resource;
     if (group === null)
-      return resourceLines(
-        resource,
-        { first: '  ', rest: '  ' },
-        { place: false, reason: false },
-        widths,
-        columns,
-        styles,
-      );
+      return [
+        ...resourceLines(
+          resource,
+          { first: '  ', rest: '  ' },
+          { place: false, reason: false },
+          widths,
+          columns,
+          styles,
+        ),
+        ...replicaLines(status, resource.id, columns, styles),
+      ];
     if (shown.has(group)) return [];
     shown.add(group);
     return groupLines(

@@ -8,13 +8,17 @@ import { widthOf } from '../screens/text.ts';
 
 const CLEAR_LINE = '\r\x1b[2K';
 
+/** Replaces the line of progress, or erases it if `message` is `null`. */
+export function showProgress(terminal: CommandContext['terminal'], message: string | null): void {
+  let text = message === null ? '' : `  ${printable(message)}`.slice(0, terminal.columns);
+  // A line that continues on a second row could not be erased.
+  while (text !== '' && widthOf(text) >= terminal.columns) text = text.slice(0, -1);
+  process.stderr.write(CLEAR_LINE + (text && terminal.noteStyles.dim(text)));
+}
+
 async function showEvents({ api, terminal }: CommandContext, after: number, signal: AbortSignal): Promise<void> {
   for await (const event of api().followEvents(after, signal)) {
-    if (event.type !== 'entry') continue;
-    let text = `  ${printable(event.entry.message)}`.slice(0, terminal.columns);
-    // A line that continues on a second row could not be erased.
-    while (widthOf(text) >= terminal.columns) text = text.slice(0, -1);
-    process.stderr.write(CLEAR_LINE + terminal.noteStyles.dim(text));
+    if (event.type === 'entry') showProgress(terminal, event.entry.message);
   }
 }
 
@@ -34,6 +38,6 @@ export async function withProgress<Value>(
   } finally {
     stop.abort();
     await showing;
-    process.stderr.write(CLEAR_LINE);
+    showProgress(context.terminal, null);
   }
 }

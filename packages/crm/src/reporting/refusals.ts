@@ -358,7 +358,7 @@ const REFUSALS = {
     remedy: t`To switch over, run: [[nyxctl move ${resource} ${node}]]`,
   }),
   'database-data-loss': ({ resource, node, peer }: With<'resource' | 'node'> & { peer: string | null }) => ({
-    code: 'NYX_CLUSTER_DATABASE_REFUSED',
+    code: 'NYX_CLUSTER_DATABASE_DATA_LOSS',
     message: t`${peer} may have writes of ${resource} that ${node} lacks`,
     remedy: t`To give up those writes, run: [[nyxctl database promote ${resource} ${node} --accept-data-loss]]`,
   }),

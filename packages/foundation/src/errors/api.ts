@@ -187,6 +187,10 @@ export const API_ERRORS = {
     meaning: 'The disk to be replicated contains data, which would be destroyed.',
     remedy: 'Choose another disk. If the data is no longer needed, add --overwrite.',
   },
+  NYX_CLI_DATABASE_FAILED: {
+    meaning: 'A replicated database could not be set up, or its replica could not be rebuilt.',
+    remedy: 'Fix the cause that the message names, and repeat the command to resume.',
+  },
   NYX_CLI_DISK_FAILED: {
     meaning: 'Replication could not be set up for the disk.',
     remedy:

@@ -368,6 +368,10 @@ export const CLUSTER_ERRORS = {
       "A DRBD resource has a third host or uses DRBD's own quorum. Nyx keeps managing it, but a failure can keep its service down.",
     remedy: "Use exactly two DRBD hosts and DRBD's fencing instead of its quorum, as described in docs/guides/drbd.md.",
   },
+  NYX_CLUSTER_DATABASE_DATA_LOSS: {
+    meaning: 'The promotion would give up writes that only the other copy of the database may have.',
+    remedy: 'Bring the other copy back. Only if it is lost for good, repeat the command with --accept-data-loss.',
+  },
   NYX_CLUSTER_DATABASE_REFUSED: {
     meaning: "The state of a database's copies does not allow the command.",
     remedy: 'To see the state of each copy, run: [[nyxctl status]]',

@@ -52,5 +52,5 @@ export async function rebuild({ pair }: Trial, node: string): Promise<void> {
 
 /** Promotes the copy on `node`, as the recipe says. */
 export async function promote({ pair }: Trial, node: string): Promise<void> {
-  await pair.run(node, `${pair.documented('nyxctl database promote', node)} --accept-data-loss --yes`);
+  await pair.run(node, `${pair.documented('nyxctl database promote', node)} --accept-data-loss`);
 }
