@@ -253,6 +253,7 @@ describe.runIf(isRunnable)('a Redis pair', { timeout: 60_000 }, () => {
     const [former, next] = await pair();
     await former.must('demote');
     expect(await former.look()).toMatchObject({ link: 'none', position: (await next.look()).position });
+    expect(await former.look()).not.toHaveProperty('isAhead');
     await next.must('promote');
     await former.order({ type: 'follow', mayDiscard: true });
     await former.until({ link: 'streaming', wasPrimary: false });
@@ -265,6 +266,7 @@ describe.runIf(isRunnable)('a Redis pair', { timeout: 60_000 }, () => {
     await primary.until({ hasReplica: false });
     await vi.waitFor(async () => expect(await primary.ask('SET a 1')).toMatch(/^NOREPLICAS/), DEADLINE);
     await primary.must('demote');
+    expect(await primary.look()).toMatchObject({ isAhead: true });
   });
 
   test('reports a replica that answers but applies nothing, and applies its backlog before a promotion', async () => {

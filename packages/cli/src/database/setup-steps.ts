@@ -102,7 +102,7 @@ export async function addDatabase(addition: Addition, before: Current): Promise<
 async function startPair({ context, options, site }: Addition, source: string): Promise<ExitCode> {
   const { name } = site;
   const hasReported = await watchStatus(context, options, (status) => {
-    const database = status.databases.find(({ resource }) => resource === name);
+    const database = status.databases?.find(({ resource }) => resource === name);
     const isReady = database && status.settled && copyOn(database, source).hasData;
     return isReady ? null : 'starting the servers';
   });

@@ -18,7 +18,7 @@ const BROKEN_MS = 10_000;
 
 export const STALL_TIMEOUT = { value: 'DURATION', help: 'Maximum time to wait without progress (default: 120s)' };
 
-export function databaseIn({ databases }: StatusView, resource: string): DatabaseStatus {
+export function databaseIn({ databases = [] }: StatusView, resource: string): DatabaseStatus {
   const database = databases.find((each) => each.resource === resource);
   if (database) return database;
   throw new UsageError(

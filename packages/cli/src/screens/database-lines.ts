@@ -33,7 +33,12 @@ export function copyWords({ state, rebuild, lagSeconds, error }: DatabaseCopySta
 }
 
 /** Returns the line about the replica of `resource`, or nothing unless that is a database with a primary on record. */
-export function replicaLines({ databases }: StatusView, resource: string, columns: number, styles: Styles): string[] {
+export function replicaLines(
+  { databases = [] }: StatusView,
+  resource: string,
+  columns: number,
+  styles: Styles,
+): string[] {
   const database = databases.find((each) => each.resource === resource);
   if (!database?.primary) return [];
   return database.copies

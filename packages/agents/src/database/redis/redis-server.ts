@@ -57,6 +57,8 @@ export class RedisServer implements DatabaseServer {
   #config: RedisConfig | null = null;
   /** The run of the server that was ordered to follow, and has data that this would discard. */
   #refusedRun: string | null = null;
+  /** The run of the server whose demotion has ended before the replica had all of its writes. */
+  #aheadRun: string | null = null;
   /** When the link was last in order, and when its fault was last read from the log. */
   #link: { atMs: number; streamedAtMs: number; fault: ReplicationFault | null };
 
@@ -145,6 +147,7 @@ export class RedisServer implements DatabaseServer {
       // A resynchronization that begins and ends between two looks drops nothing, unless the history has changed.
       run: [info.run_id, info.master_replid, ...(isResynchronizing ? ['resynchronizing'] : [])].join('-'),
       ...(isResynchronizing && { position: null }),
+      ...(this.#aheadRun === info.run_id && !hasSource(info) && { isAhead: true }),
       ...(info.master_sync_in_progress === '1' && { copiedBytes: Number(info.master_sync_read_bytes) }),
       ...(await this.#linkFacts(info, isResynchronizing, call)),
       unused: isEmpty(info) && !isResynchronizing ? { lineage: 'empty', isCopy: false } : null,
@@ -247,17 +250,17 @@ export class RedisServer implements DatabaseServer {
   /** The replica stays attached to the demoted server, and both keep their history, so neither needs a new copy. */
   async demote(call: DriverCall): Promise<void> {
     const info = parseInfo(await this.#session.ask(`CLIENT PAUSE ${call.timeoutMs} WRITE\nINFO`, call.signal));
-    await this.#untilReplicaHas(info, call);
+    this.#aheadRun = (await this.#untilReplicaHas(info, call)) ? null : (info.run_id ?? null);
     // Clients must look for the new primary. Their paused writes were never executed.
     const disconnectClients = 'CLIENT KILL TYPE normal\nCLIENT KILL TYPE pubsub';
     await this.#session.ask(`REPLICAOF ${NO_SOURCE.join(' ')}\n${disconnectClients}\nCLIENT UNPAUSE`, call.signal);
   }
 
-  /** Waits until the replica has the log up to the position in `paused`, or has stopped making progress. */
-  async #untilReplicaHas(paused: RedisInfo, call: DriverCall): Promise<void> {
+  /** Waits until the replica has the log up to the position in `paused`, or has stopped making progress. Returns which. */
+  async #untilReplicaHas(paused: RedisInfo, call: DriverCall): Promise<boolean> {
     const addresses = call.peer?.addresses ?? [];
     const [{ history, offset }, first] = [positionOf(paused), attachedReplica(paused, addresses)];
-    if (first === null || first.offset >= offset) return;
+    if (first === null || first.offset >= offset) return first !== null;
     // The replica's own confirmation takes up to a second, in which no client can write.
     const [peer, done] = [this.#openPeer(first.address), new AbortController()];
     const askPeer = async (signal: AbortSignal): Promise<void> => {
@@ -272,10 +275,11 @@ export class RedisServer implements DatabaseServer {
       let progress = { offset: first.offset, atMs: performance.now() - first.silentSeconds * 1000 };
       while (!done.signal.aborted && performance.now() - progress.atMs < (SILENCE_MAX_SECONDS + 1) * 1000) {
         const replica = attachedReplica(await askInfo(this.#session, call.signal), addresses);
-        if (replica === null || replica.offset >= offset) return;
+        if (replica === null || replica.offset >= offset) return replica !== null;
         if (replica.offset > progress.offset) progress = { offset: replica.offset, atMs: performance.now() };
         await pause(POLL_MS, undefined, { signal: call.signal });
       }
+      return done.signal.aborted;
     } finally {
       done.abort();
       await asking;
@@ -292,6 +296,7 @@ export class RedisServer implements DatabaseServer {
     const info = await askInfo(this.#session, call.signal);
     this.#refusedRun = mayDiscard || isEmpty(info) ? null : (info.run_id ?? null);
     if (this.#refusedRun !== null) return;
+    this.#aheadRun = null;
     await this.#session.ask(`REPLICAOF ${await sourceOf(call)} ${this.#parameters.port}`, call.signal);
   }
 
