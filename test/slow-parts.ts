@@ -24,6 +24,7 @@ export const MINUTES: Readonly<Record<string, number>> = {
   [inLab('console/console-large')]: 4,
   [inLab('operation/getting-started')]: 4,
   'packages/agents/test/builtin-parity.test.ts': 4,
+  [inLab('recipes/database-add')]: 4,
   [inLab('operation/replacing')]: 3,
   [inLab('operation/doctor')]: 3,
   [inLab('recipes/applications')]: 3,

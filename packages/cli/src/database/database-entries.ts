@@ -14,7 +14,7 @@ export interface FloatingAddress {
 
 const OPERATIONS = {
   // A crash recovery, or loading the data into memory, takes longer with more data.
-  start: { timeout: '10m' },
+  start: { timeout: '10min' },
   monitor: [
     { interval: '1s', timeout: '20s', role: 'Promoted' },
     { interval: '2s', timeout: '20s', role: 'Unpromoted' },
