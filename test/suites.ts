@@ -26,9 +26,7 @@ const SLOW: readonly string[] = [
   'packages/import/test/conformance.test.ts',
   'packages/import/test/operations.test.ts',
   // Runs real database servers.
-  'packages/agents/test/redis-driver.test.ts',
-  // It starts dozens of database servers.
-  'packages/agents/test/postgresql-driver.test.ts',
+  'packages/agents/test/{mariadb,postgresql,redis}-driver.test.ts',
   // Slow because it first builds an installation.
   'packages/crm/test/query-worker/installed-worker.test.ts',
   // Every routine procedure runs in dozens of simulated clusters.

@@ -9,6 +9,13 @@ const APPLICATION = `CREATE DATABASE application;
 CREATE TABLE application.written (n int PRIMARY KEY);
 GRANT ALL ON application.* TO application IDENTIFIED BY 'application';`;
 
+/** The units are masked, so the server is started by hand. */
+const withServer = (script: string): string => `install -d -o mysql /run/mysqld
+  mariadbd --user=mysql --skip-networking --innodb-flush-log-at-trx-commit=0 >/dev/null 2>&1 &
+  until mariadb-admin ping >/dev/null 2>&1; do kill -0 $!; sleep 0.2; done
+  ${script}
+  mariadb-admin shutdown; wait`;
+
 export const mariadb: Database = {
   id: 'mariadb',
   write: `sed 's/.*/INSERT INTO written VALUES (&); SELECT &;/' | ${CLIENT}`,
@@ -23,15 +30,15 @@ export const mariadb: Database = {
   backup: `mariadb -e 'FLUSH TABLES WITH READ LOCK; DO SLEEP(15)' >/dev/null 2>&1 &`,
   delayReplica: `mariadb -e 'LOCK TABLES application.written READ; DO SLEEP(15)' >/dev/null 2>&1 &`,
   erase: 'rm -r /var/lib/mysql; mariadb-install-db --user=mysql --skip-test-db --skip-log-bin',
+  discardLog: `first() { mariadb -Ne 'SHOW BINARY LOGS' | head -n 1 | cut -f 1; }
+    needed=$(mariadb -Ne 'SHOW MASTER STATUS' | cut -f 1)
+    mariadb -e '/*M!110401 SET GLOBAL slave_connections_needed_for_purge = 0 */; FLUSH BINARY LOGS'
+    until [ "$(first)" \\> "$needed" ]; do mariadb -e 'PURGE BINARY LOGS BEFORE NOW()'; sleep 0.5; done`,
   baseBackup: `apt-get install --yes mariadb-backup
-    service mariadb start
-    for step in backup prepare; do mariadb-backup --$step --target-dir=/var/tmp/base; done
-    service mariadb stop
+    ${withServer('for step in backup prepare; do mariadb-backup --$step --target-dir=/var/tmp/base; done')}
     rm -r /var/lib/mysql
     mariadb-backup --move-back --target-dir=/var/tmp/base
     chown -R mysql: /var/lib/mysql`,
-  diverge: `service mariadb start
-    mariadb -e 'SET GLOBAL innodb_flush_log_at_trx_commit = 0; CREATE TABLE application.unreplicated (n int)'
-    seq 20000 | sed 's/.*/INSERT INTO unreplicated VALUES (&);/' | mariadb application
-    service mariadb stop`,
+  diverge: withServer(`mariadb -e 'CREATE TABLE application.unreplicated (n int)'
+    seq 2000 | sed 's/.*/INSERT INTO unreplicated VALUES (&);/' | mariadb application`),
 };

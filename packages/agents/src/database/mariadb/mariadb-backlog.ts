@@ -1,0 +1,55 @@
+/** Makes a MariaDB replica stop receiving, and apply what it has received. */
+import { setTimeout as pause } from 'node:timers/promises';
+import { t } from '@nyx/foundation';
+import { END_CLIENT_SESSIONS, type MariadbSession, type Row, sqlString } from './mariadb-client.ts';
+import { applyError, hasBacklog, LOOK } from './mariadb-facts.ts';
+
+const POLL_MS = 20;
+/** After this time, the clients of a replica lose their sessions, because their locks can hold up its backlog. */
+const CLIENTS_GRACE_MS = 1000;
+
+/**
+ * Closes the connection to the primary at once. STOP SLAVE would first spend a second on the attempt to take leave of
+ * a primary that has lost power. The thread is still listed for that time.
+ */
+export async function stopReceiving(session: MariadbSession, signal: AbortSignal): Promise<void> {
+  const { id } = await session.ask(
+    "SELECT MAX(id) AS id FROM information_schema.processlist WHERE command = 'Slave_IO';",
+    signal,
+  );
+  if (id === undefined) return;
+  await session.ask(`KILL CONNECTION ${id};`, signal).catch(() => session.ask('STOP SLAVE IO_THREAD;', signal));
+}
+
+/**
+ * With GTIDs, the start of a thread discards the relay log unless the other thread runs. So does a CHANGE MASTER that
+ * does not name a place in that log. Without GTIDs the log stays. The replica is then disconnected, and the next
+ * `follow` selects them again.
+ */
+async function resumeApplying(session: MariadbSession, look: Row, signal: AbortSignal): Promise<void> {
+  if (look.Slave_SQL_Running === 'Yes' && look.SQL_Delay === '0') return;
+  const place = await session.ask('STOP SLAVE; SHOW SLAVE STATUS;', signal);
+  await session.ask(
+    `CHANGE MASTER TO master_use_gtid = no, master_delay = 0,
+      relay_log_file = ${sqlString(place.Relay_Log_File ?? '')}, relay_log_pos = ${Number(place.Relay_Log_Pos)};
+    START SLAVE SQL_THREAD; SET GLOBAL rpl_semi_sync_slave_enabled = OFF;`,
+    signal,
+  );
+}
+
+/** Returns once the replica has applied all that it has received. Throws the server's error if it cannot. */
+export async function applyBacklog(session: MariadbSession, signal: AbortSignal): Promise<void> {
+  let look = await session.ask(LOOK, signal);
+  if (!hasBacklog(look)) return;
+  // A thread that waits for a lock cannot always be stopped.
+  if (look.SQL_Delay !== '0') await session.ask(END_CLIENT_SESSIONS, signal);
+  await resumeApplying(session, look, signal);
+  for (let sinceMs = performance.now(); ; await pause(POLL_MS, undefined, { signal })) {
+    look = await session.ask(LOOK, signal);
+    if (!hasBacklog(look)) return;
+    if (look.Slave_SQL_Running !== 'Yes') throw new Error(applyError(look) ?? t`replication was stopped by hand`);
+    if (performance.now() - sinceMs < CLIENTS_GRACE_MS) continue;
+    await session.ask(END_CLIENT_SESSIONS, signal);
+    sinceMs = performance.now();
+  }
+}
