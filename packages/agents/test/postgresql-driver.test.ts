@@ -219,6 +219,21 @@ describe.runIf(BINDIR !== undefined && process.getuid?.() === 0)('the PostgreSQL
     expect(await node.sql(ROWS)).toBe('1');
   });
 
+  test('starts a standby that can open only with further WAL', async () => {
+    const [primary, standby] = await replicatingPair();
+    await primary.sql(insert(1));
+    primary.sql(`BEGIN; ${`SAVEPOINT s; ${insert(2)}`.repeat(100)} SELECT pg_sleep(600);`).catch(() => {});
+    await primary.untilSql("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'", '1');
+    const end = await primary.sql('CHECKPOINT; SELECT pg_current_wal_flush_lsn()');
+    await standby.untilSql(`SELECT pg_last_wal_replay_lsn() >= '${end}'`, 't');
+    await standby.must('stop');
+    await primary.sql(
+      "SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity WHERE wait_event = 'PgSleep'; CHECKPOINT",
+    );
+    expect(await standby.run('start', { rejoins: true })).toMatchObject({ exitCode: OCF_EXIT.success });
+    expect(await standby.sql(ROWS)).toBe('1');
+  });
+
   test('takes over servers that were set up and started by hand, and keeps their source', async () => {
     const [primary, standby] = await twoNodes();
     primary.create();
@@ -294,7 +309,7 @@ describe.runIf(BINDIR !== undefined && process.getuid?.() === 0)('the PostgreSQL
     expect(await node.sql('SHOW cluster_name')).toBe('two words');
     process.kill(node.pid, 'SIGSTOP');
     await node.must('stop');
-    node.shell('rm data/pg_wal/0*');
-    await expectRefusal(NEEDS_COPY, 'checkpoint');
+    node.shell(': >data/global/pg_control');
+    await expectRefusal(NEEDS_COPY, 'did not start');
   });
 });

@@ -2,13 +2,14 @@
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { t } from '@nyx/foundation';
-import { readSmallFile } from '../../host/host-files.ts';
-import { readKernelLink } from '../../host/kernel-files.ts';
+import { pollUntil } from '../../builtin/builtin-agent.ts';
+import { readProcessStrings, readSmallFile } from '../../host/host-files.ts';
+import { readKernelFile, readKernelLink } from '../../host/kernel-files.ts';
 import { sendSignal } from '../../host/process-identity.ts';
 import { asUser } from '../client-programs.ts';
 import { PROMOTED_MARK } from '../data-directory.ts';
 import { type DriverCall, DriverError, NEEDS_COPY } from '../driver.ts';
-import { stopServer } from '../server-processes.ts';
+import { serverProcesses, stopServer } from '../server-processes.ts';
 import { type Installation, literal } from './installation.ts';
 import { linkSettingsFile, writeLinkSettings } from './link-settings.ts';
 import { RemotePrimary } from './remote-primary.ts';
@@ -19,7 +20,8 @@ export const ORIGINAL_MARK = 'nyx-original';
 
 const POLL_MS = 10;
 /** After this time without connections, the server may be waiting for WAL that it does not have. */
-const STALL_MS = 3000;
+const STALL_MS = 2000;
+const ASLEEP_MS = 200;
 
 /** A standby does not run if one of these is lower than on its primary. The values are their labels in the control file. */
 const LIMITS = {
@@ -65,12 +67,14 @@ export async function lowLimits(
 export class ServerStart {
   readonly #installation: Installation;
   readonly #call: DriverCall;
+  readonly #giveUpMs: number;
   /** The data is a primary's, and has not been started as a standby since. */
   #isFreshPrimary = false;
 
   constructor(installation: Installation, call: DriverCall) {
     this.#installation = installation;
     this.#call = call;
+    this.#giveUpMs = performance.now() + (call.timeoutMs * 3) / 4;
   }
 
   /** Returns once the server accepts connections. `source` is its `primary_conninfo`. */
@@ -120,31 +124,40 @@ export class ServerStart {
   /** `pg_ctl` would look only ten times a second. */
   async #untilReady(pid: number, raised: readonly Limit[]): Promise<boolean> {
     const [installation, { signal, rejoins }] = [this.#installation, this.#call];
-    for (let stallMs = performance.now() + STALL_MS; readKernelLink(`/proc/${pid}/cwd`) !== '';) {
+    let [stallMs, isConnected] = [performance.now() + STALL_MS, false];
+    while (readKernelLink(`/proc/${pid}/cwd`) !== '') {
       const lines = (await readSmallFile(installation.layout.pidFile))?.text?.split('\n') ?? [];
       if (Number(lines[0]) === pid && lines[7]?.trim() === 'ready') return true;
       await pause(POLL_MS, undefined, { signal });
       if (performance.now() < stallMs) continue;
       stallMs = performance.now() + STALL_MS;
+      if (!(await this.#waitsForWal())) continue;
       // A standby opens only when it knows all running transactions. One with many subtransactions hides them until its
-      // end is in the WAL. A standby gets that record from the primary, and a crashed primary must write it.
-      if (this.#isFreshPrimary && (await this.#hasReplayedAll())) {
+      // end is in the WAL. A crashed primary must write such a record, and a standby gets it from the primary.
+      if (this.#isFreshPrimary) {
         await stopServer(installation.layout, STALL_MS, signal);
         return (await this.#recoverAlone()) && this.#launch(raised);
       }
-      if (rejoins && !this.#isFreshPrimary && !(await installation.has(PROMOTED_MARK))) {
-        await writeLinkSettings(installation, (await RemotePrimary.find(installation, this.#call)).source, signal);
-        sendSignal(pid, 'SIGHUP');
-        stallMs = Infinity;
-      }
+      if (!rejoins || (await installation.has(PROMOTED_MARK))) continue;
+      if (performance.now() > this.#giveUpMs)
+        throw new DriverError(NEEDS_COPY, t`the standby does not get the WAL that it needs to start`);
+      if (isConnected) continue;
+      await writeLinkSettings(installation, (await RemotePrimary.find(installation, this.#call)).source, signal);
+      sendSignal(pid, 'SIGHUP');
+      isConnected = true;
     }
     await stopServer(installation.layout, 0, signal);
     return false;
   }
 
-  async #hasReplayedAll(): Promise<boolean> {
-    const control = await this.#installation.controlData(this.#call.signal);
-    return control.get('Database cluster state') === 'in archive recovery';
+  /** The process that replays the WAL runs or waits for the disk, and sleeps only at the end. */
+  async #waitsForWal(): Promise<boolean> {
+    for (const pid of await serverProcesses(this.#installation.layout)) {
+      if (!/: startup\b/.test((await readProcessStrings(pid, 'cmdline')).join(' '))) continue;
+      const isAwake = (): boolean => !/^State:\s+S/m.test(readKernelFile(`/proc/${pid}/status`));
+      return !(await pollUntil(isAwake, ASLEEP_MS, this.#call.signal));
+    }
+    return false;
   }
 
   /** Lets a former primary end its own timeline with a shutdown checkpoint. In single-user mode, it accepts no clients. */
