@@ -4,9 +4,9 @@
  */
 import { dirname, join } from 'node:path';
 import { t } from '@nyx/foundation';
-import { canonicalPath, fileStatus } from '../host/host-files.ts';
 import { mounts } from '../host/mount-table.ts';
 import { runClient } from './client-programs.ts';
+import { canonicalPath, fileStatus } from './database-files.ts';
 import type { ServerLayout } from './driver.ts';
 
 /** Has the time of the last promotion, until the data replicates from another primary. */

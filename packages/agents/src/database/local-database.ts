@@ -4,9 +4,9 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { errorMessage, t } from '@nyx/foundation';
 import { type BuiltinAnswer, ocfAnswer } from '../builtin/builtin-agent.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
-import { fileStatus } from '../host/host-files.ts';
 import { DirectoryExchange, PROMOTED_MARK, removeMark, USED_MARK, writeMark } from './data-directory.ts';
 import type { DatabaseFacts, DatabaseOrder, RebuildProgress, RoleFacts } from './database-contract.ts';
+import { fileStatus } from './database-files.ts';
 import { type DatabaseServer, type DriverCall, DriverError, NEEDS_COPY, type ServerLayout } from './driver.ts';
 import { findServer, isSuspended, serverProcesses, stopServer } from './server-processes.ts';
 

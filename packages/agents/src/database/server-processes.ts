@@ -1,8 +1,8 @@
 /** Finds and stops the processes of a database server. They are recognized by their working directory. */
 import { setTimeout as pause } from 'node:timers/promises';
-import { canonicalPath, readSmallFile } from '../host/host-files.ts';
 import { readKernelFile, readKernelLink } from '../host/kernel-files.ts';
 import { processIds, sendSignal } from '../host/process-identity.ts';
+import { canonicalPath, readSmallFile } from './database-files.ts';
 import type { ServerLayout } from './driver.ts';
 
 const POLL_MS = 10;

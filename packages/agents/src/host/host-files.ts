@@ -2,9 +2,9 @@
  * Accesses paths that come from the configuration. Such a path may be on a hung file system, and a service's user may
  * control what it points to.
  *
- * A blocked system call cannot be canceled, and it occupies one of libuv's four threads, which also write the manager's
- * state and start agents. File calls therefore share one thread and device calls another, so two threads always stay
- * free.
+ * A blocked system call cannot be canceled, and it occupies one of libuv's few threads, which also write the manager's
+ * state and start agents. File calls therefore share one thread and device calls another, so that other threads always
+ * stay free.
  */
 
 import { constants, type Stats } from 'node:fs';
@@ -58,24 +58,31 @@ class CallQueue {
   }
 }
 
-const files = new CallQueue();
 const devices = new CallQueue();
 
-const fileCall = <T>(path: string, call: (path: string) => Promise<T>): Promise<T | null> =>
-  files.run(path, FILE_CALL_MS, () => call(path));
+type FileCall = <T>(path: string, call: (path: string) => Promise<T>) => Promise<T | null>;
+
+/** Returns a way to call the file system that has a thread of its own. */
+export function fileCalls(limitMs: number): FileCall {
+  const queue = new CallQueue();
+  return (path, call) => queue.run(path, limitMs, () => call(path));
+}
+
+const fileCall = fileCalls(FILE_CALL_MS);
 
 /**
  * Returns the result of stat(2), or `null` if it fails. Like every function in this file, it rejects only with {@link
  * Unresponsive}.
  */
-export const fileStatus = (path: string): Promise<Stats | null> => fileCall(path, (each) => stat(each));
+export const fileStatus = (path: string, run = fileCall): Promise<Stats | null> => run(path, (each) => stat(each));
 
 /** Returns the path with symbolic links resolved, or `null` if it does not exist. */
-export const canonicalPath = (path: string): Promise<string | null> => fileCall(path, (each) => realpath(each));
+export const canonicalPath = (path: string, run = fileCall): Promise<string | null> =>
+  run(path, (each) => realpath(each));
 
 /** Returns at most `countMax` names from the directory, or `null` if it cannot be read. */
-export const listDirectory = (path: string, countMax: number): Promise<string[] | null> =>
-  fileCall(path, async () => {
+export const listDirectory = (path: string, countMax: number, run = fileCall): Promise<string[] | null> =>
+  run(path, async () => {
     const names: string[] = [];
     for await (const { name } of await opendir(path)) if (names.push(name) >= countMax) break;
     return names.sort();
@@ -102,8 +109,8 @@ interface SmallFile {
  * `{ text: null }` and is never opened: opening a FIFO blocks, and opening a device has side effects (a symbolic link
  * to `/dev/watchdog` would arm the watchdog).
  */
-export const readSmallFile = (path: string): Promise<SmallFile | null> =>
-  fileCall(path, async () => {
+export const readSmallFile = (path: string, run = fileCall): Promise<SmallFile | null> =>
+  run(path, async () => {
     const reference = await open(path, O_PATH);
     try {
       const status = await reference.stat();

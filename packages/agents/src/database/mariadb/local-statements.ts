@@ -4,8 +4,8 @@
  * cannot be found in the binary log, means that the replica is no longer a true copy.
  */
 import { join } from 'node:path';
-import { readSmallFile } from '../../host/host-files.ts';
 import { writeMark } from '../data-directory.ts';
+import { readSmallFile } from '../database-files.ts';
 import type { ServerLayout } from '../driver.ts';
 import { LOCAL_DOMAIN, parseGtids } from './gtid.ts';
 import { type MariadbSession, type Row, sqlString } from './mariadb-client.ts';

@@ -2,8 +2,8 @@
 import { basename, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { t } from '@nyx/foundation';
-import { fileStatus } from '../../host/host-files.ts';
 import { ClientProgram, runClient } from '../client-programs.ts';
+import { fileStatus } from '../database-files.ts';
 import type { DriverCall } from '../driver.ts';
 import { askPrimary, asReplicator } from './mariadb-client.ts';
 import { createDirectories, serverWords } from './mariadb-process.ts';

@@ -2,9 +2,9 @@
 import { join, resolve } from 'node:path';
 import { errorMessage, t } from '@nyx/foundation';
 import { OCF_EXIT } from '../../core/ocf-exit-code.ts';
-import { fileStatus } from '../../host/host-files.ts';
 import { birthOf } from '../data-directory.ts';
 import type { PrimaryFacts, ReplicaFacts, ReplicationFault } from '../database-contract.ts';
+import { fileStatus } from '../database-files.ts';
 import {
   type DatabaseDriver,
   type DatabaseServer,

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { t } from '@nyx/foundation';
-import { readSmallFile } from '../../host/host-files.ts';
+import { readSmallFile } from '../database-files.ts';
 import type { DriverCall } from '../driver.ts';
 import { formatGtids, type Gtid, isUnique, LOCAL_DOMAIN, newestOf, offsetOf, parseGtids } from './gtid.ts';
 import { askPrimary, type MariadbSession, type Row, sqlString } from './mariadb-client.ts';

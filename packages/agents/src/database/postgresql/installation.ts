@@ -2,9 +2,9 @@
 import { join, resolve } from 'node:path';
 import { t } from '@nyx/foundation';
 import { OCF_EXIT } from '../../core/ocf-exit-code.ts';
-import { fileStatus } from '../../host/host-files.ts';
 import { type ClientCommand, runClient } from '../client-programs.ts';
 import { birthOf } from '../data-directory.ts';
+import { fileStatus } from '../database-files.ts';
 import { DriverError, type ServerLayout, type ServerSettings } from '../driver.ts';
 
 /** Prints bare values, and exits after an error. */

@@ -1,13 +1,14 @@
 /** Starts the server as a standby, whatever it was before. A crashed primary then recovers without writing any WAL. */
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { t } from '@nyx/foundation';
 import { pollUntil } from '../../builtin/builtin-agent.ts';
-import { readProcessStrings, readSmallFile } from '../../host/host-files.ts';
 import { readKernelFile, readKernelLink } from '../../host/kernel-files.ts';
 import { sendSignal } from '../../host/process-identity.ts';
 import { asUser } from '../client-programs.ts';
 import { PROMOTED_MARK } from '../data-directory.ts';
+import { readSmallFile } from '../database-files.ts';
 import { type DriverCall, DriverError, NEEDS_COPY } from '../driver.ts';
 import { serverProcesses, stopServer } from '../server-processes.ts';
 import { type Installation, literal } from './installation.ts';
@@ -43,6 +44,8 @@ if [ -e backup_label ]; then rm -f ${ORIGINAL_MARK}; elif [ ! -e standby.signal 
 file=postgresql.auto.conf; : >>$file
 text=$(sed -E '/^\\s*synchronous_standby_names\\b/Id; s/^\\s*primary_conninfo\\b/#&/I' $file; echo "$2")
 [ "$text" = "$(cat $file)" ] || { printf '%s\\n' "$text" >$file.nyx; sync $file.nyx; mv $file.nyx $file; }`;
+
+const titleOf = (pid: number): Promise<string> => readFile(`/proc/${pid}/cmdline`, 'utf8').catch(() => '');
 
 export interface Limit {
   readonly name: string;
@@ -153,7 +156,7 @@ export class ServerStart {
   /** The process that replays the WAL runs or waits for the disk, and sleeps only at the end. */
   async #waitsForWal(): Promise<boolean> {
     for (const pid of await serverProcesses(this.#installation.layout)) {
-      if (!/: startup\b/.test((await readProcessStrings(pid, 'cmdline')).join(' '))) continue;
+      if (!/: startup\b/.test(await titleOf(pid))) continue;
       const isAwake = (): boolean => !/^State:\s+S/m.test(readKernelFile(`/proc/${pid}/status`));
       return !(await pollUntil(isAwake, ASLEEP_MS, this.#call.signal));
     }

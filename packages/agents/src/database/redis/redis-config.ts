@@ -2,7 +2,7 @@
 import { basename, dirname, join, matchesGlob, resolve } from 'node:path';
 import { t } from '@nyx/foundation';
 import { OCF_EXIT } from '../../core/ocf-exit-code.ts';
-import { listDirectory, readSmallFile } from '../../host/host-files.ts';
+import { listDirectory, readSmallFile } from '../database-files.ts';
 import { DriverError } from '../driver.ts';
 
 /** Ends a file that includes itself. */

@@ -1,8 +1,8 @@
 /** Identifies Redis's append-only files, and prepares them for a start. */
 import { join } from 'node:path';
-import { fileStatus, listDirectory } from '../../host/host-files.ts';
 import { runClient } from '../client-programs.ts';
 import { birthOf, PROMOTED_MARK, removeMark, writeMark } from '../data-directory.ts';
+import { fileStatus, listDirectory } from '../database-files.ts';
 import type { ServerLayout } from '../driver.ts';
 import { findServer } from '../server-processes.ts';
 import type { RedisPaths } from './redis-config.ts';
