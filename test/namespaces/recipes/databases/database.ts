@@ -37,6 +37,8 @@ export interface Database {
   readonly baseBackup?: string;
   /** Gives a stopped former primary more commits than its successor has. */
   readonly diverge?: string;
+  /** Makes the replacements that the page asks for on Debian 13. */
+  onDebian13?(page: string): string;
 }
 
 /** The nodes by their role. */

@@ -1,5 +1,7 @@
 /** The crashes and power cuts that every database must survive. */
 import { expect } from 'vitest';
+import { SERVICE_ADDRESS } from '../../../../tools/lab/topology.ts';
+import { recipe } from '../../support/recipes.ts';
 import type { Roles } from './database.ts';
 import { crash, cutPower, type Fault, freeze, promote, rebuild, swapped, type Trial } from './trial.ts';
 
@@ -164,6 +166,16 @@ const stopOfFrozenReplica: Fault = async ({ database, pair, check }, roles) => {
   await pair.run(replica, `nyxctl unstandby ${replica} && nyxctl cleanup`);
   expect(await pair.untilRedundant()).toEqual(roles);
   await check('stop of a frozen replica');
+};
+
+/** It ends the cluster, so no fault can follow. */
+export const leaveNyx: Fault = async ({ database, pair, check }, { primary, replica }) => {
+  const isDebian13 = (await pair.run(primary, 'cat /etc/debian_version')).startsWith('13');
+  const { text } = recipe(database.id, isDebian13 ? database.onDebian13 : undefined);
+  const [, commands = 'false'] = text.match(/^## Leave Nyx\n.*?^((?: {4}[^\n]*\n)+)/ms) ?? [];
+  for (const node of [replica, primary]) await pair.run(node, 'systemctl stop nyxd');
+  await pair.run(primary, `${commands}ip address add ${SERVICE_ADDRESS}/24 dev enp2s0`);
+  await check('server without Nyx');
 };
 
 /** One fault at a time. */

@@ -10,7 +10,7 @@ import { expect } from 'vitest';
 import type { Share } from '../../../documentation/shares.ts';
 import type { HostSite } from '../../host-site.ts';
 import type { Database } from './database.ts';
-import { FURTHER_FAULTS, SINGLE_FAULTS } from './faults.ts';
+import { FURTHER_FAULTS, leaveNyx, SINGLE_FAULTS } from './faults.ts';
 import { DISK_FAULTS, LASTING_FAULTS } from './lasting-faults.ts';
 import { REPLACED_DATA_FAULTS } from './replaced-data.ts';
 import { PROTECTIONS, type SiteKind, setUpDatabase } from './set-up.ts';
@@ -23,6 +23,7 @@ const FAULTS: Readonly<Record<string, Fault>> = {
   ...LASTING_FAULTS,
   ...PASSING_FAULTS,
   ...DISK_FAULTS,
+  'leave-nyx': leaveNyx,
 };
 
 /** The faults that one site goes through. */

@@ -58,5 +58,6 @@ export const postgresql: Database = {
   baseBackup: `cd /var/lib/postgresql/*/
     ${byHand('runuser -u postgres -- pg_basebackup --checkpoint=fast --pgdata=restored')}
     rm -r main; mv restored main`,
+  onDebian13: (page) => page.replaceAll(/\b15\b/g, '17'),
   diverge: byHand(asSuperuser('CREATE TABLE unreplicated AS SELECT generate_series(1, 200000);')),
 };
