@@ -31,7 +31,7 @@ async function hasStoredKeys(host: SetupHost, config: RedisConfig): Promise<bool
   return false;
 }
 
-/** Makes the next start load the data that the server has now. The driver loads a snapshot if it finds nothing else. */
+/** Makes the snapshot the only copy of the data, unless the server already keeps append-only files. */
 async function prepareSnapshot(host: SetupHost, config: RedisConfig): Promise<void> {
   const info = await askServer(host, config, 'INFO');
   if (info === null ? config.get('appendonly') === 'yes' : info.includes('aof_enabled:1')) return;
@@ -88,11 +88,14 @@ export const redisSetup: DatabaseSetup = {
 
   async retire(host, stops) {
     await host.retireUnits(['redis-server.service']);
-    if (!stops || !existsSync(PID_FILE)) return;
+    if (!stops) return;
+    const stop = ['start-stop-daemon', '--stop', '--oknodo', '--retry', 'TERM/600'];
     const server = ['--pidfile', PID_FILE, '--name', 'redis-server', '--user', USER];
-    await host.run(['start-stop-daemon', '--stop', '--oknodo', '--retry', 'TERM/600', ...server], {
-      step: 'stop Redis',
-    });
+    if (existsSync(PID_FILE)) await host.run([...stop, ...server], { step: 'stop Redis' });
+    // If the setup is abandoned and Redis is started by hand, it would now ignore its snapshot, and then overwrite it.
+    const { snapshot, manifest, singleAppendFile } = redisPaths(await readRedisConfig(CONFIG), CONFIG);
+    if (existsSync(snapshot) && ![manifest, singleAppendFile].some(existsSync))
+      await host.run(['ln', snapshot, singleAppendFile], { user: USER });
   },
 
   async resource() {
