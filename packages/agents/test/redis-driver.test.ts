@@ -162,7 +162,7 @@ describe.runIf(isRunnable)('a Redis server', { timeout: 60_000 }, () => {
     await node.ask('SET b 2');
     await node.crash();
     expect(await node.run('monitor')).toMatchObject({ exitCode: OCF_EXIT.notRunning });
-    await node.must('stop', 'start');
+    await node.must('demote', 'stop', 'start');
     expect(await node.look()).toMatchObject({ role: 'replica', data, wasPrimary: true, unused: null });
     expect(await node.run('promote', { promotable: { data: String(data) } })).toMatchObject({ exitCode: 0 });
     expect(await node.ask('MGET a b')).toBe('1\n2');

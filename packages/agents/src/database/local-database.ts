@@ -199,12 +199,11 @@ export class LocalDatabase {
     throw new Error(t`this copy is not current, so its promotion could lose commits`);
   }
 
-  /** A server that has crashed or hangs is no primary once it is stopped, and the stop that follows takes care of that. */
+  /** A crashed server is no primary, and its crash must count only once. One that hangs is left to the stop that follows. */
   async #demote(call: DriverCall): Promise<BuiltinAnswer> {
     const facts = await this.#look(call);
     if (facts.role === 'primary') await this.#server.demote(call);
-    if (facts.role === 'primary' || facts.role === 'replica') return SUCCESS;
-    return facts.role === 'stopped' ? ocfAnswer(OCF_EXIT.notRunning) : ocfAnswer(OCF_EXIT.genericError, facts.reason);
+    return facts.role === 'silent' ? ocfAnswer(OCF_EXIT.genericError, facts.reason) : SUCCESS;
   }
 
   async #obey(order: Exclude<DatabaseOrder, { type: 'rebuild' }>, call: DriverCall): Promise<void> {

@@ -81,6 +81,8 @@ export function databaseEntries(
     set([name, 'clients'], `tcp://${isIP(address) === 6 ? `[${address}]` : address}:${port}`),
     // No retry promotes a copy that is not current.
     set([name, 'retry'], 'true'),
+    // A node that failures have banned runs no replica either.
+    set([name, 'failure-timeout'], '1min'),
     set([name, 'primitive', 'agent'], agent),
     ...(Object.keys(parameters).length > 0 ? [set([name, 'primitive', 'parameters'], flow(parameters))] : []),
     ...Object.entries({ ...OPERATIONS, ...operations }).map(([action, settings]) =>
