@@ -2,6 +2,7 @@
  * The manager without its I/O: the decision logic, the message codec and the state log format. The simulator uses it.
  */
 export {
+  type DatabaseKind,
   defaultTimeoutMs,
   detectionSkewMs,
   type PlacedPrimitive,
@@ -16,6 +17,7 @@ export { fencingGracePeriodOf } from './dc/fencing/delay.ts';
 export type {
   AgentWork,
   AlertEffect,
+  DatabaseWork,
   Effects,
   Ending,
   InheritedCheckpoint,

@@ -10,6 +10,7 @@ import {
   floatingAddresses,
   isExcludedFrom,
   primitiveOf,
+  replicatedDatabases,
   replicatedDisks,
   topLevelOf,
   withoutNumber,
@@ -198,7 +199,8 @@ export function obstacleTo({ state, configuration }: ConfiguredState, node: stri
     return { cause: 'quorum', why: phrase('successors-inquorate', { nodes: present }) };
   const unwritable = present.filter((name) => findNode(state, name)?.diskError);
   const disks = present.filter((name) => !unwritable.includes(name));
-  if (replicatedDisks(configuration).length > 0 && !isDurable(configuration, false, { disks }))
+  const needsRecord = replicatedDisks(configuration).length + replicatedDatabases(configuration).length > 0;
+  if (needsRecord && !isDurable(configuration, false, { disks }))
     return { cause: 'nodes-unavailable', why: phrase('claim-not-storable', { nodes: unwritable }) };
   if (configuration.quorum.twoNode && state.primary.survivorOnDisk === node)
     return { cause: 'other', why: phrase('join-not-written', { node }) };

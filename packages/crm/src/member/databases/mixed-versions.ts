@@ -38,6 +38,9 @@ interface MixedPair {
 const isOutdated = ({ state, database }: MixedPair, node: string): boolean =>
   valueAt(state, outdatedAttribute(database, node)) === 'yes';
 
+const hasCurrentStandby = ({ state, database, peer }: MixedPair): boolean =>
+  peer !== null && valueAt(state, outdatedAttribute(database, peer)) === 'no';
+
 export function mixedContext(pair: MixedPair): Pick<DatabaseContext, 'rejoins' | 'promotable'> {
   const { state, database, self, peer } = pair;
   const rejoins = peer !== null && stateOf(state, database.primitive, peer) === 'promoted';
@@ -52,7 +55,7 @@ export function mixedReplicaView(
 ): ReplicaView {
   return {
     ...known,
-    isCurrent: pair.peer !== null && !isOutdated(pair, pair.peer),
+    isCurrent: hasCurrentStandby(pair),
     isStreaming: hasReplica,
     isDisconnected: false,
     received: position && confirmedOffset !== null ? { ...position, offset: confirmedOffset } : null,
@@ -76,11 +79,15 @@ export function ownAttributes(pair: MixedPair, facts: DatabaseFacts, hasLostPrim
   const instance = stateOf(state, database.primitive, self);
   if (facts.role === 'primary') {
     if (instance !== 'promoted') return [];
-    return [
-      score(PRIMARY_SCORE),
-      isPostgresql ? setting(outdatedAttribute(database, self), 'no') : setting(sourceAttribute(database), self),
-      ...(database.kind === 'mariadb' ? [] : [setting(primaryAttribute(database), `${self}:${facts.promotionMark}`)]),
-    ];
+    const ofKind = isPostgresql
+      ? [
+          setting(outdatedAttribute(database, self), 'no'),
+          ...(hasCurrentStandby(pair) ? standbyAttributes(pair, true) : []),
+        ]
+      : [setting(sourceAttribute(database), self)];
+    const mark =
+      database.kind === 'mariadb' ? [] : [setting(primaryAttribute(database), `${self}:${facts.promotionMark}`)];
+    return [score(PRIMARY_SCORE), ...ofKind, ...mark];
   }
   const named = namedPrimary(state, database);
   if (named?.node === self) {

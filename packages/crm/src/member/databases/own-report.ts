@@ -43,7 +43,10 @@ export function reportFrom(facts: DatabaseFacts, { isSteady, followError, ...ext
     description: isSteady ? null : (server?.description ?? null),
     run: replica?.run ?? null,
     link: replica?.link ?? 'none',
-    fault: fault && { ...fault, message: truncated(fault.message, MESSAGE_LENGTH_MAX, '...') },
+    fault:
+      fault && fault.message.length > MESSAGE_LENGTH_MAX
+        ? { ...fault, message: truncated(fault.message, MESSAGE_LENGTH_MAX, '...') }
+        : fault,
     lagSeconds: replica?.lagSeconds ?? 0,
   };
 }

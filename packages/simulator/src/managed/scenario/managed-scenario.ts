@@ -1,6 +1,7 @@
 /** Generates the cluster scenario for a seed: size, configuration, behavior of agents and fence devices, and faults. */
 
 import { ALERT_EVENTS } from '@nyx/config';
+import type { DatabaseKind } from '@nyx/crm/core';
 import type { SeededRandom } from '../../world/seeded-random.ts';
 import {
   DATA,
@@ -120,6 +121,8 @@ export interface ManagedScenario {
   readonly testsPromises?: boolean;
   /** True if faults last until an operator repairs them as the status advises, instead of `faults`. */
   readonly testsAdvice?: boolean;
+  /** The cluster runs only a replicated database, which gets faults of its own instead of `faults`. */
+  readonly database?: DatabaseKind;
   /** The services from which `terms.shape` was made. They meet their own events, instead of `faults`. */
   readonly site?: Site;
 }
@@ -466,6 +469,26 @@ const withDrbd: Narrowed = (drawn, random) => {
   return { ...base, terms, hasRecoveries: false, firstBootsMs: 10, faultsFromMs: 5000 };
 };
 
+const withDatabase: Narrowed = (drawn, random) => ({
+  ...withFaults()(drawn),
+  nodeCount: 2,
+  terms: {
+    ...drawn.terms,
+    nodes: [1, 2],
+    resources: [DATA],
+    ...(random.chance(1 / 3)
+      ? { witness: WITNESS, fencing: random.pick(['devices', 'none'] as const) }
+      : { fencing: 'devices' }),
+  },
+  agentMs: [20, 300],
+  failProbability: 0,
+  hangProbability: 0,
+  firstBootsMs: 10,
+  faultPhaseMs: 0,
+  hasRecoveries: true,
+  database: random.pick(['postgresql', 'mariadb', 'redis'] as const),
+});
+
 /** Failures never expire here, so that only the advice can end them. */
 const withAdvice: Narrowed = (drawn, random) => {
   const kind = random.pick(['devices', 'devices', 'witness', 'unfenced'] as const);
@@ -594,6 +617,7 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
   unfenced: withoutFencing,
   'on-fail': withOnFail,
   drbd: withDrbd,
+  databases: withDatabase,
   witness: (drawn, random) => sometimesReplacing(withWitness(drawn, random), random),
   replacements: withReplacements,
   votes: (drawn, random) => ({

@@ -2,6 +2,7 @@
  * Runs the cluster simulation for one seed: a fault phase, then a repair of all faults, after which the cluster must
  * recover fully.
  */
+
 import { Violation } from '../../checkers/checker.ts';
 import { SeededRandom } from '../../world/seeded-random.ts';
 import { managedCheckers, witnessCheckers } from '../checkers/all-checkers.ts';
@@ -14,8 +15,9 @@ import { RecipientsGetTheirEvents } from '../checkers/selected-alerts.ts';
 import { StaleReplicasAreNotPromoted } from '../checkers/stale-replicas.ts';
 import { SCENARIO_VERDICT_CHECKS, verdictCheckers } from '../checkers/true-verdict.ts';
 import { keepDamagingReporting } from '../world/corruption.ts';
+import { DatabaseServers, withDatabase } from '../world/database-servers.ts';
 import { drawDifferingSettings, shareStateDisks } from '../world/differing-settings.ts';
-import { DATA, type DocumentTerms, documentOf, SERVICE_MEMBERS } from '../world/documents.ts';
+import { DATA, documentOf, SERVICE_MEMBERS } from '../world/documents.ts';
 import { DrbdVolume } from '../world/drbd-volume.ts';
 import { ManagedCluster } from '../world/managed-cluster.ts';
 import { fencesOnFailure } from '../world/rare-settings.ts';
@@ -24,6 +26,7 @@ import { AdvisedRepair } from './advised-repair.ts';
 import { RingReloads } from './changing-votes.ts';
 import { ClientFaults } from './client-faults.ts';
 import { stepClocks } from './clock-steps.ts';
+import { DatabaseFaults } from './database-faults.ts';
 import { FailureCleaner } from './failure-cleaner.ts';
 import { describeIncompleteRecovery } from './full-recovery.ts';
 import { InterruptedFailovers } from './interrupted-failovers.ts';
@@ -92,6 +95,7 @@ const isScripted = (scenario: ManagedScenario): boolean =>
   Boolean(
     scenario.hasProcedures ||
       scenario.testsAdvice ||
+      scenario.database ||
       scenario.site ||
       scenario.hasSingleFailures ||
       scenario.interruptsFailovers ||
@@ -119,12 +123,12 @@ const checkersOf = (
   ...(onFail ? [new BlockedResourcesAreNotTouched(cluster, (operation) => onFail[operation] === 'block')] : []),
 ];
 
-/** With conditions, capacities, or blocked or ignored failures, the availability checker tests only promises. */
+/** With conditions, capacities, a database, or blocked or ignored failures, the availability checker tests only promises. */
 const watchedService = (
-  { settings, onFail, shape }: DocumentTerms,
+  { terms: { settings, onFail, shape }, database }: ManagedScenario,
   { volume, brokenAgents }: RandomBehavior,
 ): WatchedService => ({
-  resources: settings || onFail || shape ? [] : [DATA, ...SERVICE_MEMBERS],
+  resources: settings || onFail || shape || database ? [] : [DATA, ...SERVICE_MEMBERS],
   boundMs: AVAILABLE_WITHIN_MS,
   hasBrokenAgent: ({ name }) => [...brokenAgents].some(({ node, operation }) => node === name && operation === 'start'),
   ...(volume && { volume }),
@@ -139,7 +143,9 @@ function ringOf({ nodeCount, terms }: ManagedScenario): ReturnType<typeof ringSc
 
 const worldOf = (scenario: ManagedScenario): ManagedCluster['terms'] => ({
   ring: ringOf(scenario),
-  document: documentOf(scenario.terms),
+  document: scenario.database
+    ? withDatabase(documentOf(scenario.terms), scenario.database)
+    : documentOf(scenario.terms),
   noticesDeaths: scenario.noticesDeaths,
   clockSkewMaxMs: scenario.clockSkewMaxMs,
   hasOtherNetwork: scenario.hasOtherNetwork,
@@ -164,12 +170,14 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
   const isWanted = (checker: ManagedChecker): boolean =>
     appliesTo(scenario, checker) && !except.some((word) => checker.property.includes(word));
   const writers = new WritingAgents(cluster, random.stream('attributes'));
-  const availability = new ServiceIsAvailable(cluster, watchedService(scenario.terms, behavior));
+  const availability = new ServiceIsAvailable(cluster, watchedService(scenario, behavior));
   const promises = scenario.testsPromises
     ? [new PromisedTakeovers(cluster, availability, random.stream('promises'))]
     : [];
   const site = scenario.site && new SiteEvents(cluster, scenario.site, behavior, random.stream('scores'));
+  const servers = scenario.database && new DatabaseServers(cluster, scenario.database);
   const checkers = [
+    ...(servers ? [servers] : []),
     ...managedCheckers(cluster),
     ...checkersOf(cluster, scenario, behavior),
     availability,
@@ -186,7 +194,7 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
   if (scenario.terms.shape && !site)
     cluster.addChecker(new ShapeAgents(cluster, operators, behavior, random.stream('shape')));
   const oldHosts = new ReplacedHostsStayPassive();
-  const parts = { scenario, behavior, operators, availability, promises, oldHosts, coverage, site };
+  const parts = { scenario, behavior, operators, availability, promises, oldHosts, coverage, site, servers };
   const nemesis = new ManagedNemesis(cluster, parts, random.stream('nemesis'), skippedFaults ?? new Set(), (fault) => {
     faults.push(fault);
     availability.restartClock();
@@ -196,7 +204,11 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
   onTrace?.(cluster.terms.document);
   let violation: ManagedRunResult['violation'] = null;
   try {
-    if (!scenario.terms.shape && random.stream('agents that write').chance(operators.knowsWitness ? 0.1 : 0.5)) {
+    if (
+      !scenario.terms.shape &&
+      !servers &&
+      random.stream('agents that write').chance(operators.knowsWitness ? 0.1 : 0.5)
+    ) {
       writers.begin(scenario.firstBootsMs + scenario.faultPhaseMs + WRITES_AFTER_FAULTS_MS);
     }
     runPhases(cluster, parts, nemesis, random.stream('boots'));
@@ -223,6 +235,7 @@ interface RunParts {
   /** Watches the hosts that have been replaced. */
   readonly oldHosts: ManagedChecker;
   readonly site: SiteEvents | undefined;
+  readonly servers: DatabaseServers | undefined;
 }
 
 function runPhases(cluster: ManagedCluster, parts: RunParts, nemesis: ManagedNemesis, random: SeededRandom): void {
@@ -235,6 +248,10 @@ function runPhases(cluster: ManagedCluster, parts: RunParts, nemesis: ManagedNem
   for (const host of cluster.hosts) cluster.boot(host, random.unit() * scenario.firstBootsMs);
   runUntil(scenario.faultsFromMs ?? scenario.firstBootsMs);
   if (scenario.testsAdvice) return new AdvisedRepair(cluster, parts, random.stream('advice')).perform();
+  if (parts.servers)
+    return new DatabaseFaults(cluster, parts.servers, random.stream('database')).perform((fault) =>
+      nemesis.strikeSite(fault),
+    );
   if (parts.site) return parts.site.perform(random.stream('site'), (event) => nemesis.strikeSite(event));
   if (scenario.hasAcknowledgments) {
     cluster.looksPerStatus = 2;

@@ -18,7 +18,7 @@ import { isUnreachableForClients, withChange } from '../../state/agent-attribute
 import type { ClusterState, ConfiguredState, NodeRecord } from '../../state/cluster-state.ts';
 import { type DatabaseRecord, isCurrentReplica, withoutCurrentReplica } from '../../state/database-record.ts';
 import { recordOf, reportOf, updateRecords } from '../../state/databases.ts';
-import { findInstance } from '../../state/instance.ts';
+import { findInstance, type Instance } from '../../state/instance.ts';
 import { usesWitness } from '../../state/witness-terms.ts';
 
 export function applyDatabaseReport(
@@ -35,9 +35,7 @@ export function applyDatabaseReport(
     updateRecords(state, (record) =>
       record.resource === resource && record.primary.node === node.name ? withoutCurrentReplica(record) : record,
     );
-  const instance = findInstance(state, resource, node.name);
-  if (!isNewPrimary || instance?.state === 'promoting' || instance?.pending.some(({ kind }) => kind === 'promote'))
-    return;
+  if (!isNewPrimary || isPromotedByCluster(findInstance(state, resource, node.name))) return;
   // Nyx has not promoted this server, so it may have acknowledged writes of its own.
   updateRecords(state, (record) => {
     const isKnownReplica = record.replica?.node === node.name && record.replica.data === report.data;
@@ -46,6 +44,12 @@ export function applyDatabaseReport(
       : record;
   });
 }
+
+/** The report usually comes before the result of the promotion, but a change of the membership can delay it. */
+const isPromotedByCluster = (instance: Instance | undefined): boolean =>
+  instance !== undefined &&
+  (instance.pending.some(({ kind }) => kind === 'promote') ||
+    instance.history.findLast(({ intervalMs }) => intervalMs === 0)?.operation === 'promote');
 
 /** Whether the replica's report shows that it has lost something since it became current. */
 function hasLostData(state: ClusterState, { resource, replica }: DatabaseRecord): boolean {
