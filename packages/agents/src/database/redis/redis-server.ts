@@ -164,7 +164,8 @@ export class RedisServer implements DatabaseServer {
     const isUp = info.master_link_status === 'up' && Number(info.master_last_io_seconds_ago) <= silenceMax;
     const isStreaming = isUp && !isResynchronizing;
     const hasApplied = isStreaming && info.slave_read_repl_offset === info.slave_repl_offset;
-    if (hasApplied || !hasSource(info)) this.#link.streamedAtMs = nowMs;
+    // Without a connection there is no backlog, and a lag would keep the replica of a dead primary from its promotion.
+    if (hasApplied || !hasSource(info) || !(isUp || isResynchronizing)) this.#link.streamedAtMs = nowMs;
     const lagSeconds = Math.max(0, Math.floor((nowMs - this.#link.streamedAtMs) / 1000) - 1);
     if (isUp || info.master_sync_in_progress === '1' || info.loading === '1' || !hasSource(info))
       Object.assign(this.#link, { atMs: nowMs, fault: null });

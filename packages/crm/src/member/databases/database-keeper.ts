@@ -55,7 +55,8 @@ export class DatabaseKeeper {
   #isFresh = true;
   #primary = new PrimarySteps();
   #order: DatabaseOrder | null = null;
-  #look: 'none' | 'scheduled' | 'running' = 'none';
+  /** When the next look is due. `null` while a look is running. */
+  #lookAtMs: number | null = Infinity;
   /** `releases`: once the request is stored, the primary may acknowledge commits alone. */
   #request: { readonly id: string; readonly releases: boolean; readonly untilMs: number } | null = null;
   #mayRelease = false;
@@ -86,7 +87,7 @@ export class DatabaseKeeper {
 
   takeOrderEnd(order: DatabaseOrder, { error, formerDirectory }: OrderEnd, nowMs: number): void {
     if (order.type === 'observe') {
-      this.#look = 'none';
+      this.#lookAtMs = Infinity;
       return;
     }
     this.#order = null;
@@ -106,7 +107,7 @@ export class DatabaseKeeper {
   }
 
   takeTimer(actions: KeeperActions): void {
-    this.#look = 'running';
+    this.#lookAtMs = null;
     actions.order({ type: 'observe' });
   }
 
@@ -147,15 +148,17 @@ export class DatabaseKeeper {
   }
 
   #scheduleLook(view: KeeperView, record: DatabaseRecord | undefined, actions: KeeperActions): void {
-    if (this.#look !== 'none' || (this.#order !== null && this.#order.type !== 'rebuild')) return;
+    if (this.#lookAtMs === null || (this.#order !== null && this.#order.type !== 'rebuild')) return;
     const { state, database, peer } = view;
     const facts = this.#facts;
     const follower =
       facts.role === 'replica' ? facts : reportOf(state, database.primitive, isPeerAway(view) ? null : peer);
     const isCatchingUp = record && record.replica?.run == null && follower?.link !== 'none' && follower?.fault === null;
     const isChanging = isCatchingUp || (this.#primary.stalledMs > 0 && this.#primary.stalledMs < OUTAGE_MS);
-    this.#look = 'scheduled';
-    actions.lookIn(LOOK_EVERY_MS[facts.role === 'stopped' ? 'stopped' : isChanging ? 'changing' : 'steady']);
+    const delayMs = LOOK_EVERY_MS[facts.role === 'stopped' ? 'stopped' : isChanging ? 'changing' : 'steady'];
+    if (view.nowMs + delayMs >= this.#lookAtMs) return;
+    this.#lookAtMs = view.nowMs + delayMs;
+    actions.lookIn(delayMs);
   }
 
   #report(
