@@ -42,6 +42,7 @@ export {
 } from './listed.ts';
 export { memoized } from './memoized.ts';
 export { misspelledWord, nearestWord } from './nearest.ts';
+export { hasNewerFormat } from './newer-format.ts';
 export { type Log, type LogLevel, type MonotonicClock, type Random, silentLog, type WallClock } from './ports.ts';
 export { printable, printableMessage, quoted, shellWord, withoutArrows } from './printable.ts';
 export { RecentResults } from './recent-results.ts';

@@ -8,14 +8,23 @@
  */
 
 import { readFileSync } from 'node:fs';
+import { hasNewerFormat } from '@nyx/foundation';
 import { replaceFileSync } from '@nyx/foundation/files';
 import type { Mount } from './mount-table.ts';
 
 const FORMAT = 1;
 
-function readStored(path: string): readonly (readonly [string, Mount])[] {
+function textOf(path: string): string {
   try {
-    const { format, mounts } = JSON.parse(readFileSync(path, 'utf8')) as { format: unknown; mounts: object };
+    return readFileSync(path, 'utf8');
+  } catch {
+    return '';
+  }
+}
+
+function parse(text: string): readonly (readonly [string, Mount])[] {
+  try {
+    const { format, mounts } = JSON.parse(text) as { format: unknown; mounts: object };
     const isMount = (value: Partial<Mount>): boolean =>
       [value.mountPoint, value.fileSystem, value.source].every((field) => typeof field === 'string');
     return format === FORMAT ? Object.entries(mounts).filter(([, mount]) => isMount(mount)) : [];
@@ -31,6 +40,8 @@ function readStored(path: string): readonly (readonly [string, Mount])[] {
 export class MountedDevices {
   readonly #path: string;
   readonly #mounts: Map<string, Mount>;
+  /** The file is from a later release, so the mounts are kept only in memory. */
+  readonly #isFileNewer: boolean;
   /**
    * The mount directories of Filesystem resources that are currently starting. Their mounts may exist before they are
    * recorded.
@@ -39,7 +50,9 @@ export class MountedDevices {
 
   constructor(path: string) {
     this.#path = path;
-    this.#mounts = new Map(readStored(path));
+    const text = textOf(path);
+    this.#mounts = new Map(parse(text));
+    this.#isFileNewer = hasNewerFormat(text, FORMAT);
   }
 
   /** Returns the resource's last recorded mount. */
@@ -66,6 +79,7 @@ export class MountedDevices {
   }
 
   #store(): void {
+    if (this.#isFileNewer) return;
     try {
       replaceFileSync(this.#path, JSON.stringify({ format: FORMAT, mounts: Object.fromEntries(this.#mounts) }));
     } catch {

@@ -14,7 +14,7 @@
 import { randomUUID } from 'node:crypto';
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { t } from '@nyx/foundation';
+import { hasNewerFormat, t } from '@nyx/foundation';
 import { ensureOwnDirectorySync, replaceFileSync } from '@nyx/foundation/files';
 import type { OperationRequest } from '../contract.ts';
 import {
@@ -221,7 +221,8 @@ export class OperationRecords {
 
   async #sweepOne(name: string, spared: ReadonlySet<string>): Promise<void> {
     const path = join(this.#directory, name);
-    const { stored } = readRecord(path);
+    const { stored, isNewer } = readRecord(path);
+    if (isNewer) return;
     if (!stored || stored.killed) return this.#retire(name, stored, stored?.killed?.filter(isAlive) ?? []);
     const marker = name.slice(0, -SUFFIX.length);
     const found = await identify(stored, marker);
@@ -244,13 +245,21 @@ export class OperationRecords {
   }
 }
 
-function readRecord(path: string): { readonly stored: StoredOperation | null; readonly exitStatus: number | null } {
+interface ReadRecord {
+  readonly stored: StoredOperation | null;
+  readonly exitStatus: number | null;
+  /** The record is from a later release. */
+  readonly isNewer: boolean;
+}
+
+function readRecord(path: string): ReadRecord {
   try {
     const [json = '', status] = readFileSync(path, 'utf8').split('\n');
     const value: unknown = JSON.parse(json);
-    return { stored: isStoredOperation(value) ? value : null, exitStatus: status ? Number(status) : null };
+    const stored = isStoredOperation(value) ? value : null;
+    return { stored, exitStatus: status ? Number(status) : null, isNewer: hasNewerFormat(json, FORMAT) };
   } catch {
-    return { stored: null, exitStatus: null };
+    return { stored: null, exitStatus: null, isNewer: false };
   }
 }
 

@@ -6,7 +6,7 @@
  */
 import { createPublicKey, generateKeyPairSync, sign, verify } from 'node:crypto';
 import type { ClusterService } from '@nyx/contract';
-import type { Log } from '@nyx/foundation';
+import { hasNewerFormat, type Log } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
 import { Value } from 'typebox/value';
 import { readStoredFile, writeStoredFile } from '../storage/stored-file.ts';
@@ -16,10 +16,11 @@ const KEYS_PER_NODE = 16;
 const NODES_MAX = 64;
 const MEMBERSHIP_VALID_MS = 1000;
 const KEY_ID_LENGTH = 8;
+const FORMAT = 1;
 
 /** The format of both the file and an announcement. Nodes and keys are listed newest first. */
 const KeyList = Type.Object({
-  formatVersion: Type.Literal(1),
+  formatVersion: Type.Literal(FORMAT),
   nodes: Type.Array(
     Type.Object({
       name: Type.String(),
@@ -29,7 +30,7 @@ const KeyList = Type.Object({
 });
 type NodeKeys = Static<typeof KeyList>['nodes'][number];
 
-const format = (nodes: readonly NodeKeys[]): string => JSON.stringify({ formatVersion: 1, nodes });
+const format = (nodes: readonly NodeKeys[]): string => JSON.stringify({ formatVersion: FORMAT, nodes });
 
 /** An unreadable list counts as empty. Users then have to sign in again, and nothing else is lost. */
 function parse(text: string | null): readonly NodeKeys[] {
@@ -92,7 +93,10 @@ export class SessionKeys {
     const warn = (error: Error): void =>
       log.log('warn', 'Users will have to sign in again after the manager restarts', { reason: error.message });
     const stored = await readStoredFile(path).catch(() => null);
-    const keys = new SessionKeys(cachedMembership(service), stored, (text) => writeStoredFile(path, text).catch(warn));
+    const isNewer = hasNewerFormat(stored ?? '', FORMAT);
+    if (isNewer) warn(new Error(`${path} has the format of a later release`));
+    const save = async (text: string) => (isNewer ? undefined : writeStoredFile(path, text).catch(warn));
+    const keys = new SessionKeys(cachedMembership(service), stored, save);
     await keys.#store();
     return keys;
   }

@@ -7,6 +7,8 @@ export const WITNESS_PHRASES = {
   'record-missing': () => t`the cluster's record is missing; Nyx writes it again when both nodes are online`,
   'record-corrupt': () => t`the cluster's record is corrupt; Nyx writes it again when both nodes are online`,
   'record-foreign': ({ key }: With<'key'>) => t`the record ${key} belongs to another cluster; delete it from the store`,
+  'record-newer': ({ key }: With<'key'>) =>
+    t`the record ${key} has the format of a later release; install that release again`,
   'record-outdated': () => t`the cluster's record is outdated; Nyx writes it again when both nodes are online`,
   'record-differs': ({ peer }: With<'peer'>) =>
     t`it does not get the record that ${peer} reads; give both nodes the same credentials for the same store`,

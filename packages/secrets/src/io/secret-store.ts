@@ -8,7 +8,7 @@
  */
 import { readdir, readFile, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { isIdentifier } from '@nyx/foundation';
+import { hasNewerFormat, isIdentifier } from '@nyx/foundation';
 import {
   createDirectories,
   exposureOf,
@@ -40,13 +40,14 @@ const Known = Type.Object({
   modifiedMs: Type.Union([Type.Number(), Type.Null()]),
 });
 type Known = Static<typeof Known>;
-const VersionsFile = Type.Object({ format: Type.Literal(1), secrets: Type.Array(Known) });
+const FORMAT = 1;
+const VersionsFile = Type.Object({ format: Type.Literal(FORMAT), secrets: Type.Array(Known) });
 
 /** `replaceFile` uses the suffix for its temporary file. */
 export const isStorableName = (name: string): boolean => isIdentifier(name) && !name.endsWith('.new');
 
 const serialized = (known: ReadonlyMap<string, Known>): string =>
-  JSON.stringify({ format: 1, secrets: [...known.values()] });
+  JSON.stringify({ format: FORMAT, secrets: [...known.values()] });
 
 /** The methods that use the disk run one after another, and reject with the file system's error. */
 export class SecretStore {
@@ -58,6 +59,8 @@ export class SecretStore {
   /** Who else could use each file, at the last look. */
   #exposures = new Map<string, FileAccess>();
   #saved = serialized(this.#known);
+  /** The file is from a later release, so the versions are kept only in memory. */
+  #isFileNewer = false;
   #queue: Promise<unknown> = Promise.resolve();
   readonly #values = new Map<string, LastGood<string>>();
   #lastRead: Promise<unknown> = Promise.resolve();
@@ -72,6 +75,8 @@ export class SecretStore {
     const text = await readFile(this.#versionsFile, 'utf8').catch((error: NodeJS.ErrnoException) =>
       error.code === 'ENOENT' ? this.#saved : Promise.reject(error),
     );
+    this.#isFileNewer = hasNewerFormat(text, FORMAT);
+    if (this.#isFileNewer) throw new Error(`${this.#versionsFile} has the format of a later release`);
     const stored: unknown = JSON.parse(text);
     if (!Check(VersionsFile, stored)) throw new Error(`${this.#versionsFile} has an unknown format`);
     for (const known of stored.secrets) this.#known.set(known.name, known);
@@ -230,7 +235,7 @@ export class SecretStore {
 
   async #save(known: ReadonlyMap<string, Known>): Promise<void> {
     const text = serialized(known);
-    if (text !== this.#saved) await replaceFile(this.#versionsFile, text);
+    if (text !== this.#saved && !this.#isFileNewer) await replaceFile(this.#versionsFile, text);
     this.#saved = text;
   }
 

@@ -1,13 +1,16 @@
 /** The record that the witness stores: its text form, and the checks of rule 2. */
+import { hasNewerFormat } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
 import { Value } from 'typebox/value';
 import { type ClusterState, findNode } from '../../replicated/state/cluster-state.ts';
 import { type Phrase, phrase } from '../../reporting/phrases.ts';
 import { Count, Name, Table, Text, TextOrNull } from '../../schema-parts.ts';
 
+const FORMAT = 1;
+
 const WitnessRecord = Type.Object(
   {
-    format: Type.Literal(1),
+    format: Type.Literal(FORMAT),
     /** The cluster's identity. Unlike the cluster key, it never changes. */
     cluster: Text,
     generation: Count,
@@ -34,7 +37,7 @@ export interface Reading {
   /** The nodes that may win. Empty if the record is unusable. */
   readonly members: readonly string[];
   readonly problem: Phrase | null;
-  /** A record of another cluster is never overwritten. */
+  /** A record of another cluster, or in the format of a later release, is never overwritten. */
   readonly isForeign: boolean;
 }
 
@@ -51,7 +54,12 @@ export function recordText(
   fields: Pick<WitnessRecord, 'generation' | 'floor' | 'members' | 'nonce'>,
 ): string {
   const installations = Object.fromEntries(fields.members.map((name) => [name, installationOf(state, name)]));
-  return JSON.stringify({ format: 1, cluster: clusterOf(state), ...fields, installations } satisfies WitnessRecord);
+  return JSON.stringify({
+    format: FORMAT,
+    cluster: clusterOf(state),
+    ...fields,
+    installations,
+  } satisfies WitnessRecord);
 }
 
 function parse(text: string): WitnessRecord | null {
@@ -77,6 +85,8 @@ export function readRecord(
     members: [],
     isForeign: false,
   };
+  if (stored && hasNewerFormat(stored.text, FORMAT))
+    return { ...unusable, isForeign: true, problem: phrase('record-newer', { key: recordKey(state) }) };
   const record = stored && parse(stored.text);
   if (!record) return { ...unusable, problem: phrase(stored ? 'record-corrupt' : 'record-missing') };
   if (record.cluster !== clusterOf(state))
