@@ -67,15 +67,22 @@ export async function packReport(report: CollectedReport, directory: string, scr
   return gzipSync(await packTar(entries));
 }
 
+const CONFIGURATION_VERSION = /\/configuration\/(\d+)\.yaml$/;
+const versionOf = (name: string): number => Number(CONFIGURATION_VERSION.exec(name)?.[1] ?? 0);
+const isStateFile = (name: string): boolean => name.split('/')[1] === STATE_FILE;
+
 /** Returns the saved state in an archive or in an unpacked `state.json`. Rejects with `NYX_CLI_FILE_UNREADABLE`. */
 export async function savedStateIn(bytes: Buffer, origin: string): Promise<SavedState> {
   try {
     if (!bytes.subarray(0, GZIP_MAGIC.length).equals(GZIP_MAGIC)) return parseSavedState(bytes.toString('utf8'));
-    const [entry] = await unpackTar(gunzipSync(bytes, { maxOutputLength: UNPACKED_BYTES_MAX }), {
-      filter: ({ name }) => name.split('/')[1] === STATE_FILE,
+    const entries = await unpackTar(gunzipSync(bytes, { maxOutputLength: UNPACKED_BYTES_MAX }), {
+      filter: ({ name }) => isStateFile(name) || CONFIGURATION_VERSION.test(name),
     });
+    const entry = entries.find(({ header }) => isStateFile(header.name));
     if (!entry?.data) throw new Error(`the archive has no ${STATE_FILE}`);
-    return parseSavedState(Buffer.from(entry.data).toString('utf8'));
+    const [newest] = entries.toSorted((one, other) => versionOf(other.header.name) - versionOf(one.header.name));
+    const textOf = (data?: Uint8Array): string => Buffer.from(data ?? []).toString('utf8');
+    return parseSavedState(textOf(entry.data), newest === entry ? '' : textOf(newest?.data));
   } catch (cause) {
     throw new NyxError('NYX_CLI_FILE_UNREADABLE', `Cannot read a saved state from ${origin}: ${errorReason(cause)}.`, {
       cause,

@@ -2,6 +2,7 @@
 
 import { mapStrings, type Redactor } from '@nyx/config/redactor';
 import { type ClusterModel, withMaskedDigests } from '@nyx/scheduler';
+import { migratedModel } from './earlier-model.ts';
 
 export const STATE_FILE = 'state.json';
 const FORMAT = 'nyx-state 1';
@@ -25,12 +26,17 @@ export function savedState({ model, document }: SavedState, redactor: Redactor):
   return `${JSON.stringify({ format: FORMAT, ...state })}\n`;
 }
 
-/** Throws if the text is not a saved state. The scheduler checks the model's consistency. */
-export function parseSavedState(text: string): SavedState {
+/**
+ * Throws if the text is not a saved state. The scheduler checks the model's consistency. A state of 1.0.0-rc.4 has the same
+ * format number, but no configuration, and gets `archivedDocument` instead.
+ */
+export function parseSavedState(text: string, archivedDocument = ''): SavedState {
   if (!/^\{\s*"format"/.test(text)) throw new Error('the file is neither a report nor a saved state');
   const { format, model, document } = JSON.parse(text);
   if (format !== FORMAT) throw new Error(`this release does not support the format ${JSON.stringify(format)}`);
-  if (typeof document !== 'string' || ![model?.nodes, model?.resources, model?.history].every(Array.isArray))
+  if (![model?.nodes, model?.resources, model?.history].every(Array.isArray))
     throw new Error('the state is incomplete');
-  return { model, document };
+  if (typeof document === 'string') return { model, document };
+  if (!model.resources.every((resource: object) => 'meta' in resource)) throw new Error('the state is incomplete');
+  return { model: migratedModel(model), document: archivedDocument };
 }

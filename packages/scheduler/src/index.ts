@@ -46,7 +46,7 @@ export { parseIntervalMs } from './rules/calendar.ts';
 export { type ConditionReading, conditionText, readCondition } from './rules/condition-text.ts';
 export { isKnownTimeZone, utcOffsetMs } from './rules/time-zone.ts';
 export { schedule } from './schedule.ts';
-export { metaAttributes, readFlag } from './settings/meta-attributes.ts';
+export { metaAttributes, readFlag, settingsIn } from './settings/meta-attributes.ts';
 export { withPresentSettings } from './settings/present-settings.ts';
 export { type Applied, type ApplyOptions, applyPlan, type Execution } from './simulate/apply-plan.ts';
 export { inject } from './simulate/inject.ts';
