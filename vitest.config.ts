@@ -43,7 +43,7 @@ type Settings = NonNullable<TestProjectInlineConfiguration['test']> & { readonly
 /**
  * One project per package, so that `vitest run --project crm` runs only that package. Tests are next to the source
  * (`x.test.ts`), or in the package's `test/` if they need supporting files. `tidy` checks the repository's conventions.
- * `namespaces` runs real nodes and needs the lab.
+ * `recorded` opens the files of earlier releases. `namespaces` runs real nodes and needs the lab.
  */
 const projects: readonly Settings[] = [
   ...packages.map((name) => ({
@@ -60,6 +60,7 @@ const projects: readonly Settings[] = [
     expect: { poll: { timeout: 30_000 } },
   })),
   { name: 'tidy', ...SHARE_MODULES, root: 'test', include: ['tidy/**/*.test.ts'], testTimeout: TIMEOUT_MS },
+  { name: 'recorded', ...SHARE_MODULES, root: 'test', include: ['recorded/*.test.ts'], testTimeout: TIMEOUT_MS },
   { name: 'model', root: 'test', include: ['model/*.test.ts'], testTimeout: 900_000, hookTimeout: 300_000 },
   { name: 'tools', ...SHARE_MODULES, root: 'tools', include: ['**/*.test.ts'], testTimeout: TIMEOUT_MS },
   {

@@ -11,6 +11,7 @@ export const MINUTES: Readonly<Record<string, number>> = {
   [inLab('operation/troubleshooting')]: 14,
   [inLab('packaging/ansible')]: 9,
   [inLab('packaging/upgrade')]: 8,
+  [inLab('packaging/upgrade-from-release')]: 7,
   [inLab('operation/tour')]: 7,
   [inLab('operation/adoption')]: 7,
   [inLab('console/console-reference')]: 6,

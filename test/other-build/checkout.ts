@@ -23,7 +23,7 @@ const adviceFor = (inRepository: string): string =>
 const UNSHALLOW = 'In a shallow clone, run: git fetch --unshallow';
 
 /** Returns the hash of a commit, or `null` if this tree lacks it, or is not a repository. */
-function findCommit(name: string): string | null {
+export function findCommit(name: string): string | null {
   if (!IS_REPOSITORY) return null;
   try {
     return git('rev-parse', '--verify', '--quiet', `${name}^{commit}`);
@@ -43,16 +43,21 @@ export function commitToCompare(name: string | undefined): string {
   return findCommit(pinned) ?? exit(3, `Skipped: the pinned commit ${pinned.slice(0, 8)} is missing. ${advice}`);
 }
 
-/** Returns a directory with the sources of `commit`, and with the dependencies of its own lock file. */
-export function checkOut(commit: string): string {
-  const cwd = join(REPOSITORY, '.cache', 'builds', commit);
-  const marker = join(cwd, 'installed');
-  if (existsSync(marker)) return cwd;
+/** Writes the sources of `commit` to a directory. */
+export function exportCommit(commit: string, cwd: string): void {
   mkdirSync(cwd, { recursive: true });
   const input = execFileSync('git', ['--git-dir', git('rev-parse', '--absolute-git-dir'), 'archive', commit], {
     maxBuffer: Infinity,
   });
   execFileSync('tar', ['-x'], { cwd, input });
+}
+
+/** Returns a directory with the sources of `commit`, and with the dependencies of its own lock file. */
+export function checkOut(commit: string): string {
+  const cwd = join(REPOSITORY, '.cache', 'builds', commit);
+  const marker = join(cwd, 'installed');
+  if (existsSync(marker)) return cwd;
+  exportCommit(commit, cwd);
   const install = ['install', '--frozen-lockfile', '--prefer-offline', '--prod', '--filter', '@nyx/crm...'];
   execFileSync('pnpm', install, { cwd, stdio: 'inherit' });
   writeFileSync(marker, '');

@@ -128,6 +128,7 @@ export const SCRIPTS: Readonly<Record<string, Script>> = {
       messages: program('The keys of the Japanese catalog', 'test/tidy/update-messages.ts'),
       pictures: program("The console's screenshots", 'tools/generate/console-pictures.ts'),
       performance: program('Sections of the performance page', 'tools/generate/write-performance.ts'),
+      recording: program('The files of a release, which later builds must open', 'test/recorded/record.ts'),
       'scheduler-cases': program('Recorded decisions of crm_simulate', 'packages/scheduler/tools/recorded/record.ts'),
     },
   },

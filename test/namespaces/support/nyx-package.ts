@@ -30,12 +30,17 @@ export function skipReasonForPackage(): string | null {
  */
 export function currentPackage(name: PackageName = 'nyx-cluster'): string {
   mkdirSync(join(REPOSITORY, '.cache'), { recursive: true });
-  const lock = openSync(join(REPOSITORY, '.cache', 'package.lock'), 'w');
+  return withLock(join(REPOSITORY, '.cache', 'package.lock'), () => buildIfOutdated(name));
+}
+
+/** Runs a build while no other process has the lock file at `path`. */
+export function withLock<Result>(path: string, build: () => Result): Result {
+  const lock = openSync(path, 'w');
   try {
     // The lock belongs to the open file description, so it is held after `flock` exits and is released when this
     // process dies.
     execFileSync('flock', ['3'], { stdio: ['ignore', 'ignore', 'inherit', lock], timeout: BUILD_DEADLINE_MS });
-    return buildIfOutdated(name);
+    return build();
   } finally {
     closeSync(lock);
   }
