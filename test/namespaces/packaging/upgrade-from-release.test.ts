@@ -59,7 +59,7 @@ describe.skipIf(!canMakeNodes || reason !== null)(`a cluster of ${RELEASE.versio
     await Promise.all(site().hosts.map((host) => host.must('systemctl stop nyxd')));
     for (const host of site().hosts) await host.must(INSTALL.newer);
     await Promise.all(site().hosts.map((host) => host.must('systemctl start nyxd')));
-    await cluster.holder.until('nyxctl cluster start');
+    await cluster.holder.until('nyxctl cluster start --all');
     await cluster.findService();
     const { newer } = cluster.versions;
     expect((await statusOn(cluster.holder))?.nodes.map(({ version }) => version)).toEqual([newer, newer]);
