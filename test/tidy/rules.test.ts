@@ -96,6 +96,7 @@ const CAUGHT: readonly Case[] = [
   ['file-creation', 'the whole module', SHELL, "import * as fs from 'node:fs';"],
   ['file-creation', 'a dynamic import', SHELL, "import('node:fs');"],
   ['file-creation', 'an open for writing', SHELL, "import { openSync } from 'node:fs'; openSync(path, 'a');"],
+  ['text-decoding', 'a lenient read', 'packages/cli/src/arguments/a.ts', "readFileSync(0, 'utf8');"],
   ['test-names', 'a row that is named by its index', TEST, "it.each(rows)('row %# holds', check);"],
   ['sizes', 'a long function', SHELL, `const a = 1;\nfunction f() {\n${lines(70)}}\n`, 2],
   ['sizes', 'a long arrow function', SHELL, `const f = () => {\n${lines(69)}};\n`],

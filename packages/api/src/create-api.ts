@@ -6,7 +6,7 @@
 import swagger from '@fastify/swagger';
 import { type TypeBoxTypeProvider, TypeBoxValidatorCompiler } from '@fastify/type-provider-typebox';
 import * as contract from '@nyx/contract';
-import { joinSentences, type Log, NyxError, nearestWord, t, translatedResponse } from '@nyx/foundation';
+import { decodeText, joinSentences, type Log, NyxError, nearestWord, t, translatedResponse } from '@nyx/foundation';
 import fastify, { type FastifyInstance, type FastifyRequest } from 'fastify';
 import { rateLimit } from './access/rate-limit.ts';
 import { auditRequests } from './audit/audit-requests.ts';
@@ -231,10 +231,14 @@ function throttleRemoteRequests(app: FastifyInstance): void {
     if (isForwarded(request)) await throttle.next();
   };
   app.addHook('onRequest', turn);
-  app.addContentTypeParser('application/json', { parseAs: 'string' }, (request, body, done) => {
+  app.addContentTypeParser('application/json', { parseAs: 'buffer' }, (request, body: Buffer, done) => {
     void turn(request)
-      .then(() => refuseManyEntries(String(body)))
-      .then(() => readJson(request, String(body), done), done);
+      .then(() => {
+        const json = decodeText(body, t`the request body`);
+        refuseManyEntries(json);
+        return json;
+      })
+      .then((json) => readJson(request, json, done), done);
   });
 }
 

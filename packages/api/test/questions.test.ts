@@ -24,7 +24,7 @@ beforeEach(() => {
   asked = 0;
   fixture.service.checkConfiguration = (text, origin, caller) => {
     asked += 1;
-    return queryWorker.ask(caller, 'check', () => [text, origin, null]);
+    return queryWorker.ask(caller, 'check', () => [text, origin, {}]);
   };
 });
 afterEach(async () => {
@@ -59,7 +59,7 @@ it('endless queries from a read-only user do not block the manager', async () =>
 it("a read-only user cannot probe the host's files through a configuration check", async () => {
   const { check } = queryHandlers({ files: { inspect: () => null } });
   fixture.service.checkConfiguration = async (text, origin, _caller, scope?: CheckScope) =>
-    check(text, origin, null, scope);
+    check(text, origin, {}, scope);
   const { local, reader } = await callers();
   const document = ENDLESS.replace('/endless', '/root/diary');
   for (const client of [local, reader]) {

@@ -114,6 +114,27 @@ describe('a change', () => {
     expect(response.json()).toMatchObject({ acceptance: { seq: 1 }, outcome: null });
   });
 
+  it.each([
+    ['application/yaml', 'a: é\n'],
+    ['application/json', '{ "document": "a: é\\n" }'],
+  ])('may have a byte order mark in a body of %s, but no other encoding', async (type, text) => {
+    const put = (payload: Buffer) =>
+      app.inject({ method: 'PUT', url: '/api/v1/configuration', headers: { 'content-type': type }, payload });
+    await put(Buffer.from(`\uFEFF${text}`));
+    for (const encoding of ['latin1', 'utf16le'] as const)
+      expect((await put(Buffer.from(text, encoding))).json()).toMatchObject({
+        status: 422,
+        code: 'NYX_CONFIG_NOT_TEXT',
+      });
+    expect(service.commands).toMatchObject([{ document: 'a: é\n' }]);
+  });
+
+  it('is refused if a setting of a draft has an invisible character', async () => {
+    const change = { noun: 'resource', verb: 'set', id: 'files', set: { directory: '/srv/\u200Bnyx' } };
+    const refused = await app.inject(post('/configuration/draft', { base: 4, change }));
+    expect(refused.json<Problem>().detail).toContain('zero-width space (U+200B)');
+  });
+
   it("has line breaks and escape sequences removed from the caller's strings", async () => {
     const origin = 'nyx.yaml\n<4>The node is lost\u001b[2J\u202e';
     const document = 'a: 1\nb: 2\n';

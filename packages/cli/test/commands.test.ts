@@ -481,7 +481,7 @@ describe('config', () => {
     expect(shown.stdout).toMatch(/^# Taken from version 4 of .*\ncluster: nyx\n$/);
     const path = file(`${shown.stdout}timing: fast\n`);
     expect(await fixture.ask('config', 'apply', path)).toMatchObject({ code: 0 });
-    const document = 'cluster: nyx\ntiming: fast\n';
+    const document = `${shown.stdout}timing: fast\n`;
     expect(fixture.service.commands).toEqual([{ type: 'configure', document, origin: path, base: 4 }]);
     expect(readFileSync(path, 'utf8')).toMatch(/^# Taken from version 5 of .*\ncluster: nyx\ntiming: fast\n$/);
   });

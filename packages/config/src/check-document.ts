@@ -8,7 +8,7 @@ import { readNewConfiguration } from './read-configuration.ts';
  * `surroundings` are skipped.
  */
 export function checkDocument(
-  document: string,
+  document: string | Uint8Array,
   origin: string,
   surroundings: ValidationEnvironment,
 ): ConfigurationCheck {

@@ -1,5 +1,6 @@
 export { checkDocument } from './check-document.ts';
 export type { ConfigurationError, ConfigurationErrorCode } from './document/configuration-error.ts';
+export { documentText } from './document/document-text.ts';
 export * from './document/edit-document.ts';
 export { linkNames, withLinkAddresses } from './document/link-names.ts';
 export { localPartOf, setsRingPort } from './document/local-part.ts';
@@ -10,7 +11,7 @@ export type { Path } from './document/places.ts';
 export { nodesNamed } from './document/text-forms.ts';
 export { toDocument } from './document/to-document.ts';
 export * from './document/validation-environment.ts';
-export { splitVersionComment, withVersion } from './document/version-comment.ts';
+export { splitVersionComment, withUpdatedVersion, withVersion } from './document/version-comment.ts';
 export type { DocumentComment } from './document/write-document.ts';
 export { writeDocument } from './document/write-document.ts';
 export { ALERT_EVENTS } from './model/alert-events.ts';
@@ -88,7 +89,7 @@ export {
 export { exclusiveRole } from './model/exclusive-role.ts';
 export { deviceDefects, isFabricAgent, needsUnfencing, plugsOf } from './model/fence-agents.ts';
 export * from './model/fence-devices.ts';
-export { type FloatingAddress, floatingAddresses } from './model/floating-addresses.ts';
+export { type FloatingAddress, floatingAddresses, isAddressAgent } from './model/floating-addresses.ts';
 export { type HostIdentity, nodeNamedLike, nodeOfHost } from './model/host-identity.ts';
 export * from './model/instances.ts';
 export {

@@ -4,6 +4,7 @@
  * There are four stages: decoding, YAML parsing, schema validation and semantic checks. A decoding or syntax error ends
  * the process. Errors from the last two stages are reported together. `model/limits.ts` bounds the cost.
  */
+
 import type { ParsedNode } from 'yaml';
 import { agentUses, checkAgents } from './checks/agents.ts';
 import { checkAlerts, checkClients } from './checks/alerts.ts';
@@ -15,15 +16,17 @@ import { checkFloatingAddresses } from './checks/floating-addresses.ts';
 import { checkHostFiles, secretUses } from './checks/host-files.ts';
 import { checkInlineSecrets, checkPlaceholders } from './checks/inline-secrets.ts';
 import { localNeeds } from './checks/local-node.ts';
+import { lookAlikesIn } from './checks/look-alikes.ts';
 import { checkNodes } from './checks/nodes.ts';
 import { checkProbeDaemons } from './checks/probe-daemons.ts';
 import { checkRequirements } from './checks/requirements.ts';
 import { checkResources } from './checks/resources.ts';
+import { checkSharedAddresses } from './checks/shared-addresses.ts';
 import { checkTimeZone } from './checks/time-zone.ts';
 import { checkRingTiming } from './checks/timing.ts';
 import { checkWitness } from './checks/witness.ts';
 import type { ConfigurationError } from './document/configuration-error.ts';
-import { decodeDocument } from './document/document-text.ts';
+import { type DecodedText, decodeDocument, linePosition } from './document/document-text.ts';
 import { indentationHints } from './document/indentation.ts';
 import { parseYaml } from './document/parse-yaml.ts';
 import { placesOf } from './document/places.ts';
@@ -33,6 +36,7 @@ import { expandTemplates } from './document/templates.ts';
 import { toConfiguration } from './document/to-configuration.ts';
 import type { ValidationEnvironment } from './document/validation-environment.ts';
 import type { ClusterConfiguration } from './model/cluster-configuration.ts';
+import { ERRORS_MAX } from './model/limits.ts';
 import { DocumentSchema, type DocumentValue, type PartialDocument } from './schema/document-schema.ts';
 import { schemaNode } from './schema/schema-vocabulary.ts';
 
@@ -61,14 +65,29 @@ export function readConfiguration(
   origin: string,
   surroundings: ValidationEnvironment = {},
 ): ReadConfigurationResult {
-  return readWith([...CHECKS, checkOnThisHost], document, origin, surroundings);
+  return readWith([...CHECKS, checkOnThisHost], decodeDocument(document), origin, surroundings);
+}
+
+/**
+ * Like {@link readConfiguration}, for the file from which a node starts. It accepts the same files, but warns of
+ * look-alike characters and shared addresses, and names such a character if it causes an error.
+ */
+export function readStartConfiguration(
+  document: string | Uint8Array,
+  origin: string,
+  surroundings: ValidationEnvironment = {},
+): ReadConfigurationResult {
+  const decoded = decodeDocument(document);
+  const checks = [...CHECKS, checkAddressUsers, checkOnThisHost];
+  return readTyped(checks, decoded, origin, { ...surroundings, previous: decoded.text });
 }
 
 /**
  * Like {@link readConfiguration}, for a configuration that is about to be applied or to create a cluster. It also
  * reports unsafe fence devices, unsafe `requires` values, invalid floating addresses, probes that would fail, unknown
- * time zones, redacted values, data without fencing and DRBD users without constraints. A committed configuration is
- * never read this way, because a cluster must keep a configuration that an earlier release accepted.
+ * time zones, redacted values, data without fencing, DRBD users without constraints, shared addresses and look-alike
+ * characters. A committed configuration is never read this way, because a cluster must keep a configuration that an
+ * earlier release accepted.
  */
 export function readNewConfiguration(
   document: string | Uint8Array,
@@ -81,23 +100,56 @@ export function readNewConfiguration(
     ...CHECKS,
     checkDrbdUsers,
     checkFloatingAddresses,
+    checkAddressUsers,
     checkProbeDaemons,
     checkRequirements,
     checkTimeZone,
     checkUnfencedData,
     checkOnThisHost,
   ];
-  return readWith(checks, document, origin, surroundings);
+  return readTyped(checks, decodeDocument(document), origin, surroundings);
+}
+
+function checkAddressUsers(context: CheckContext): void {
+  checkSharedAddresses(context, () => {
+    const read = readConfiguration(context.surroundings.previous ?? '', '');
+    return read.ok ? read.configuration : null;
+  });
+}
+
+/** Also reports look-alike characters. Those that are errors replace all other errors, which they may have caused. */
+function readTyped(
+  checks: typeof CHECKS,
+  decoded: DecodedText,
+  origin: string,
+  surroundings: ValidationEnvironment,
+): ReadConfigurationResult {
+  const { text, problem } = decoded;
+  const found = problem ? [] : lookAlikesIn(text, surroundings.previous ?? '');
+  if (found.length === 0) return readWith(checks, decoded, origin, surroundings);
+  const problems = problemList(origin, text);
+  const read = readWith(checks, decoded, origin, surroundings, problems);
+  const errors = read.ok ? [] : read.errors.filter(({ severity }) => severity === 'error');
+  const isUnparsed = errors.some(({ code }) => code === 'NYX_CONFIG_SYNTAX');
+  const lines = new Set(errors.map(({ line }) => line));
+  const isError = ({ isNew, place }: (typeof found)[number], index: number): boolean =>
+    isNew || isUnparsed || (lines.size > 0 && index < ERRORS_MAX && lines.has(linePosition(text, place.start).line));
+  const faults = found.filter(isError);
+  if (faults.length > 0)
+    return { ok: false, errors: faults.slice(0, ERRORS_MAX).map((each) => problems.render(each.place, each.problem)) };
+  untilEnough(() => {
+    for (const each of found) problems.report(each.place, { ...each.problem, severity: 'warning' });
+  });
+  return read.ok ? { ...read, warnings: problems.inOrder() } : { ok: false, errors: problems.inOrder() };
 }
 
 function readWith(
   checks: typeof CHECKS,
-  document: string | Uint8Array,
+  { text, problem }: DecodedText,
   origin: string,
   surroundings: ValidationEnvironment,
+  problems = problemList(origin, text),
 ): ReadConfigurationResult {
-  const { text, problem } = decodeDocument(document);
-  const problems = problemList(origin, text);
   if (problem) problems.report(problem.place, problem);
   const context = problem
     ? null

@@ -2,22 +2,25 @@
  * Reads the configuration file at startup. The whole file is used to bootstrap a cluster. The ring process uses only
  * the node-local settings, and reads them at every start.
  */
+
 import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import {
   type CheckTiming,
   type ClusterConfiguration,
   type ConfigurationError,
+  LIMITS,
   type LocalSettings,
   localPartOf,
   nodeOfHost,
   readConfiguration,
+  readStartConfiguration,
   settingsOfNode,
 } from '@nyx/config';
 import { hostFiles } from '@nyx/doctor/host-files';
 import { thisHost } from '@nyx/doctor/this-host';
 import { isNyxError, type Log, marked, NyxError } from '@nyx/foundation';
+import { readStart } from '@nyx/foundation/files';
 import type { TimingView } from '@nyx/membership';
 import { checkTiming, TIMING_PROFILES } from '@nyx/membership/timing';
 import type { DaemonOptions } from './command-line.ts';
@@ -54,12 +57,12 @@ export async function readLocalConfiguration(
   log: Log,
   { inspectsFiles = true } = {},
 ): Promise<LocalConfiguration> {
-  const bytes = await bytesOf(path);
+  const bytes = await readFileBytes(path);
   const host = thisHost();
   const surroundings = { host, ...(inspectsFiles && { files: hostFiles }) };
-  let read = readConfiguration(bytes, path, surroundings);
+  let read = readStartConfiguration(bytes, path, surroundings);
   if (!read.ok && isBootstrapped(stateDirectory)) {
-    const part = localPartOf(Buffer.from(bytes).toString('utf8'));
+    const part = localPartIn(bytes);
     const local = part === null ? null : readConfiguration(part, path, surroundings);
     if (local?.ok) {
       for (const problem of read.errors) log.log('warn', problem.rendered, { code: problem.code });
@@ -92,9 +95,17 @@ export function unusableConfiguration(path: string, problems: readonly Configura
   });
 }
 
-async function bytesOf(path: string): Promise<Uint8Array> {
+/**
+ * Returns the node-local part of a file that may have errors. A byte that is not UTF-8, for example in a comment, must not
+ * keep a member from starting, so it is replaced here. The error is logged, and the result is never stored.
+ */
+export const localPartIn = (bytes: Buffer): string | null =>
+  bytes.length > LIMITS.characters ? null : localPartOf(bytes.toString());
+
+/** Reads only as much of an oversized file as validation needs to refuse it. Throws `NYX_HOST_CONFIGURATION_UNUSABLE`. */
+export async function readFileBytes(path: string): Promise<Buffer> {
   try {
-    return await readFile(path);
+    return await readStart(path, LIMITS.characters);
   } catch (cause) {
     throw new NyxError('NYX_HOST_CONFIGURATION_UNUSABLE', `Cannot read ${path}: ${(cause as Error).message}`, {
       cause,

@@ -2,6 +2,7 @@
  * Main function of the manager process, which nyxd starts. Runs the agents, the resource manager and the REST API on
  * top of the ring.
  */
+
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, watch, watchFile } from 'node:fs';
@@ -59,6 +60,7 @@ import {
 import { ClientWatch } from './network/client-watch.ts';
 import { addressesOfHost, namesOfHost } from './network/names-of-host.ts';
 import { NetworkEvidence } from './network/network-evidence.ts';
+import { shareAddresses } from './network/share-addresses.ts';
 import { createReport } from './report/report-download.ts';
 import { ResourceLogs } from './resource-logs.ts';
 import { MANAGER_EXIT_STATUS, MANAGER_SUPERVISION_NAME } from './supervision/manager-child.ts';
@@ -114,6 +116,7 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
     describeAgent: describeAgentBy(agents.catalogue),
     queryWorkerProgram: new URL('./nyx-query-worker.ts', import.meta.url),
     agentsOf,
+    askAddresses: await shareAddresses(ring, log),
     resolveSecret: (name) => secrets.read(name),
     alerts: withConsoleLink(agents, local, () => started),
     network,
@@ -436,7 +439,7 @@ async function checkBootstrapFile(
   const { groups } = await ring.status();
   if (groups.some(({ group, members }) => group === MANAGER_GROUP && members.length > 0)) return;
   const agents = await agentsOf(agentsNamed(document));
-  const surroundings = { host: thisHost(), files: hostFiles, checkTiming: timingProblem, agents };
+  const surroundings = { host: thisHost(), files: hostFiles, checkTiming: timingProblem, agents, previous: document };
   const read = readNewConfiguration(document, path, surroundings);
   if (!read.ok) throw unusableConfiguration(path, read.errors);
 }

@@ -1,12 +1,18 @@
 /** Determines once, at the start of nyxd, which node this host is (decision 0073). */
 import { readFile } from 'node:fs/promises';
 import { setTimeout as pause } from 'node:timers/promises';
-import { type LocalSettings, localPartOf, nodeOfHost, readConfiguration } from '@nyx/config';
+import { documentText, type LocalSettings, nodeOfHost, readConfiguration } from '@nyx/config';
 import { RUNNING_NODE_VARIABLE, resolveLinks, rewriteConfigurationFile, thisHost } from '@nyx/doctor/this-host';
 import { type Log, NyxError } from '@nyx/foundation';
 import { replaceFile } from '@nyx/foundation/files';
 import type { DaemonOptions } from './command-line.ts';
-import { isBootstrapped, nodeNameIn, readLocalConfiguration } from './local-configuration.ts';
+import {
+  isBootstrapped,
+  localPartIn,
+  nodeNameIn,
+  readFileBytes,
+  readLocalConfiguration,
+} from './local-configuration.ts';
 import { recordRingPort, refuseImplicitPortChange } from './ring-port.ts';
 
 /** How many seconds a booting host may take to get a link address. Less than systemd's start timeout. */
@@ -20,10 +26,10 @@ const textOf = (path: string): Promise<string> => readFile(path, 'utf8').catch((
  */
 export async function establishIdentity(options: DaemonOptions, log: Log): Promise<LocalSettings> {
   const { configurationFile, stateDirectory } = options;
-  const document = await resolveFile(configurationFile, log);
+  await resolveFile(configurationFile, log);
   const record = nodeNameIn(stateDirectory);
   const owner = isBootstrapped(stateDirectory) ? (await textOf(record)).trim() : '';
-  if (owner !== '') await awaitOwnAddress(document, owner, log);
+  if (owner !== '') await awaitOwnAddress(await readFileBytes(configurationFile), owner, log);
   const local = await readLocalConfiguration(options, log);
   await refuseImplicitPortChange(options, local);
   const { settings } = local;
@@ -50,22 +56,24 @@ export async function establishIdentity(options: DaemonOptions, log: Log): Promi
   return settings;
 }
 
-async function resolveFile(path: string, log: Log): Promise<string> {
-  const written = await textOf(path);
+/** Leaves a file that cannot be read or decoded as it is. Its validation reports the cause. */
+async function resolveFile(path: string, log: Log): Promise<void> {
+  const written = await readFileBytes(path)
+    .then((bytes) => documentText(bytes, path))
+    .catch(() => '');
   const document = await resolveLinks(written, (sentence) => log.log('info', sentence));
-  if (document === written) return document;
+  if (document === written) return;
   await rewriteConfigurationFile(path, document).catch((cause: unknown) => {
     throw new NyxError('NYX_HOST_CONFIGURATION_UNUSABLE', `Cannot write the resolved link addresses to ${path}.`, {
       cause,
       remedy: 'Write IP addresses under `links`, or make the file writable.',
     });
   });
-  return document;
 }
 
 /** The recorded name alone proves nothing, because a copy of a virtual machine has it too. */
-async function awaitOwnAddress(document: string, owner: string, log: Log): Promise<void> {
-  const read = readConfiguration(localPartOf(document) ?? '', '');
+async function awaitOwnAddress(file: Buffer, owner: string, log: Log): Promise<void> {
+  const read = readConfiguration(localPartIn(file) ?? '', '');
   const nodes = read.ok ? read.configuration.nodes : [];
   if (!nodes.some(({ name }) => name === owner)) return;
   for (let waited = 0; waited < ADDRESS_WAIT_SECONDS; waited += 1) {

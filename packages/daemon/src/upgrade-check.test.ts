@@ -33,6 +33,12 @@ async function check(port: number | null, line: string, changed: Readonly<Record
 test.each([
   ['stays on the default port', 290, ''],
   ['names another port', 5405, 'ring-port: 290'],
+  ['has a look-alike character', 290, 'resources: { r: { agent: lsb:r, parameters: { p: “a” } } }'],
+  [
+    'has a floating address twice',
+    290,
+    `resources:${['a', 'b'].map((id) => `\n  ${id}: { agent: ocf:heartbeat:IPaddr2, parameters: { ip: 10.0.2.9 } }`).join('')}`,
+  ],
 ])('a node is accepted if it %s', (_, port, line) => expect(check(port, line)).resolves.toBeUndefined());
 
 test.each([

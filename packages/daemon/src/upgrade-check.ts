@@ -1,7 +1,6 @@
 /** Reads a node's files with the readers that a start of this version uses. It writes nothing, so another version may be running. */
 import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
-import { readNewConfiguration } from '@nyx/config';
+import { documentText, readNewConfiguration } from '@nyx/config';
 import { checkStoredState } from '@nyx/crm/stored-cluster';
 import { resolveLinks } from '@nyx/doctor/this-host';
 import { checkRingState, readKeyFile } from '@nyx/membership';
@@ -9,6 +8,7 @@ import type { DaemonOptions } from './command-line.ts';
 import {
   isBootstrapped,
   managerStateIn,
+  readFileBytes,
   ringStateIn,
   timingProblem,
   unusableConfiguration,
@@ -21,10 +21,10 @@ export async function checkNodeFiles(
 ): Promise<void> {
   const { configurationFile: path, stateDirectory, runDirectory } = options;
   if (!existsSync(path)) return;
-  const document = await resolveLinks(await readFile(path, 'utf8'), () => {});
+  const document = await resolveLinks(documentText(await readFileBytes(path), path), () => {});
   // A start tolerates some errors in the file, but a restart stops the resources unless `config check` accepts it.
   // A release may change a timing profile, which can then contradict a value in the file.
-  const read = readNewConfiguration(document, path, { checkTiming: timingProblem });
+  const read = readNewConfiguration(document, path, { checkTiming: timingProblem, previous: document });
   if (!read.ok) throw unusableConfiguration(path, read.errors);
   checkRingState({ stateDirectory: ringStateIn(stateDirectory), runDirectory });
   if (!isBootstrapped(stateDirectory)) return;

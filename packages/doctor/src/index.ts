@@ -9,6 +9,7 @@ export { drbdFilesIn } from './io/drbd-handlers.ts';
 export { examineAlone } from './io/examine-alone.ts';
 export { DOCTOR_GROUP, Examiner } from './io/examiner.ts';
 export { hostFiles } from './io/host-files.ts';
+export { addressesHere } from './io/host-networks.ts';
 export { agentsBy } from './io/known-agents.ts';
 export { runPreflight } from './io/run-preflight.ts';
 export { witnessFacts } from './io/witness-facts.ts';

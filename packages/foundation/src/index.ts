@@ -40,6 +40,7 @@ export {
   withoutPeriod,
   withPeriod,
 } from './listed.ts';
+export { codePointName, firstLookAlike } from './look-alikes.ts';
 export { memoized } from './memoized.ts';
 export { misspelledWord, nearestWord } from './nearest.ts';
 export { hasNewerFormat } from './newer-format.ts';
@@ -51,4 +52,5 @@ export { type Exposure, restrictAccess } from './secrets/exposure.ts';
 export { KnownSecrets, replaceMatches } from './secrets/known-secrets.ts';
 export * from './secrets/recognition.ts';
 export { shared } from './shared.ts';
+export { decodeText, notUtf8 } from './text.ts';
 export { within } from './within.ts';

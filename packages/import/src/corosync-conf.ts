@@ -1,4 +1,5 @@
 /** Parses `corosync.conf` (see corosync.conf(5)) into sections and keys. `convert-corosync.ts` interprets them. */
+import { firstLookAlike } from '@nyx/foundation';
 
 /** A section, a key with its value, or a line that is neither. */
 export interface CorosyncEntry {
@@ -8,6 +9,8 @@ export interface CorosyncEntry {
   /** The value of a key. Empty for other entries. */
   readonly value: string;
   readonly line: number;
+  /** The invisible or look-alike character that makes the line malformed, if there is one. */
+  readonly lookAlike?: { readonly column: number; readonly name: string };
 }
 
 export interface CorosyncNode {
@@ -31,19 +34,23 @@ export function readCorosyncConf(text: string): CorosyncConf {
   const entries: CorosyncEntry[] = [];
   const open: CorosyncEntry[] = [];
   const nodeValues = new Map<CorosyncEntry, Map<string, string>>();
-  for (const [index, raw] of text.split('\n').entries()) {
+  for (const [index, raw] of text.split(/\r\n?|\n/).entries()) {
     const content = raw.replace(/#.*/s, '').trim();
     if (content === '' || (content === '}' && open.pop())) continue;
     const parent = open.at(-1);
     const [, section] = /^([\w.-]+)\s*\{$/.exec(content) ?? [];
     const [, key, value = ''] = /^([\w.-]+)\s*:\s*([^{}]*)$/.exec(content) ?? [];
-    const kind = section !== undefined ? 'section' : key !== undefined ? 'key' : 'malformed';
+    // Spaces of any kind around a key or a value are harmless, because they are dropped.
+    const suspect = section !== undefined ? '' : key !== undefined ? value : content;
+    const found = firstLookAlike(suspect);
+    const lookAlike = found && { column: raw.indexOf(suspect) + found.index + 1, name: found.name };
+    const kind = section !== undefined ? 'section' : key !== undefined && !found ? 'key' : 'malformed';
     const path = [parent?.path ?? [], section ?? key ?? []].flat().join('.');
-    const entry: CorosyncEntry = { kind, path, value, line: index + 1 };
+    const entry: CorosyncEntry = { kind, path, value, line: index + 1, ...(lookAlike && { lookAlike }) };
     entries.push(entry);
     if (kind === 'section') open.push(entry);
     if (kind === 'section' && path === 'nodelist.node') nodeValues.set(entry, new Map());
-    if (parent && key !== undefined) nodeValues.get(parent)?.set(key, value);
+    if (parent && key !== undefined && kind === 'key') nodeValues.get(parent)?.set(key, value);
   }
   return {
     entries: entries.map((entry) => (open.includes(entry) ? { ...entry, kind: 'malformed' } : entry)),

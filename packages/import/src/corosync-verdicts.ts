@@ -113,7 +113,11 @@ const WHOLE: ReadonlyMap<string, Judgement> = new Map([
 const UNKNOWN = blocking('the import does not know this setting. Remove it from corosync.conf if it is not needed');
 
 /** Returns the verdict for an entry without considering the rest of the cluster. */
-export function judgeCorosyncEntry({ kind, path, value }: CorosyncEntry): Judgement {
+export function judgeCorosyncEntry({ kind, path, value, lookAlike }: CorosyncEntry): Judgement {
+  if (lookAlike)
+    return blocking(
+      `the character in column ${lookAlike.column} is invisible, or only looks like ASCII: ${lookAlike.name}. Delete it, or type it again in ASCII`,
+    );
   if (kind === 'malformed')
     return blocking('the line cannot be parsed, or its section is not closed. Correct corosync.conf');
   const whole = [...WHOLE].find(([section]) => `${path}.`.startsWith(`${section}.`));

@@ -25,7 +25,7 @@ import { listedNode } from './convert-corosync.ts';
 import { readCorosyncConf } from './corosync-conf.ts';
 import { importedModel } from './imported-model.ts';
 import { resourceRisks } from './resource-risks.ts';
-import { type HostFindings, type Risk, risksOf } from './risks.ts';
+import { type HostFindings, lookAlikeRisks, type Risk, risksOf } from './risks.ts';
 import { convertTimeZone, type PacemakerTimeZone } from './time-rules.ts';
 
 export interface ImportInput extends Pick<ConversionOptions, 'carriesDrbdBans' | 'acceptsDataLoss'> {
@@ -111,7 +111,11 @@ export function importCluster(input: ImportInput): ImportedCluster {
     lacksCorosync,
     secrets: converted.secrets,
     account,
-    risks: [...risksOf(zoned, conf, input.host), ...resourceRisks(model, zoned, beside)],
+    risks: [
+      ...risksOf(zoned, conf, input.host),
+      ...resourceRisks(model, zoned, beside),
+      ...(configuration ? lookAlikeRisks(configuration) : []),
+    ],
     unprobed: unprobedServices(zoned),
     retried: placedPrimitives(zoned).flatMap((each) => (allowsRetry(zoned, each) ? each.primitive.id : [])),
     timeZone,

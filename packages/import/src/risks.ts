@@ -6,7 +6,8 @@ import {
   replicatedDisks,
   type UnsupportedDrbd,
 } from '@nyx/config';
-import { capitalized, listedInFull, marked } from '@nyx/foundation';
+import { capitalized, firstLookAlike, listedInFull, marked } from '@nyx/foundation';
+import type { XmlElement } from '@nyx/scheduler';
 import type { CorosyncConf } from './corosync-conf.ts';
 import { loopbackLinks } from './node-addresses.ts';
 
@@ -21,6 +22,7 @@ export interface Risk {
     | 'leftover-move'
     | 'unmonitored'
     | 'unmonitored-promotion'
+    | 'look-alike'
     | 'recipe';
   readonly message: string;
   readonly remedy: string;
@@ -104,4 +106,18 @@ function linkRisks(corosync: CorosyncConf, host?: HostFindings): readonly Risk[]
           remedy: marked`Check its cables, switches and addresses. For details, run: [[corosync-cfgtool -s]]`,
         },
   );
+}
+
+/** Pacemaker passes such a character on too, so the import keeps it. The message omits the value, which may be a password. */
+export function lookAlikeRisks({ name, attributes, children, line }: XmlElement): readonly Risk[] {
+  const own = Object.entries(attributes).flatMap(([attribute, value = '']): Risk | [] => {
+    const found = attribute === 'description' || attributes.name === 'description' ? null : firstLookAlike(value);
+    if (!found) return [];
+    return {
+      kind: 'look-alike',
+      message: `Line ${line} of the CIB has a character that is invisible, or only looks like ASCII, in the attribute ${attribute} of ${name}: ${found.name}`,
+      remedy: 'The import keeps the character. If it is a typing error, correct the value.',
+    };
+  });
+  return [...own, ...children.flatMap(lookAlikeRisks)];
 }

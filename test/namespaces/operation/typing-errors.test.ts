@@ -14,6 +14,9 @@ describe.skipIf(!canMakeNodes)('a change with a typing error', () => {
   it.each([
     ['resource add second ocf:heartbeat:IPaddr2 ip=192.168.2.2366 --group nyx-service', 'NYX_CONFIG_ADDRESS'],
     ['resource set res_ip ip=10.77.1.2', 'is a link address of nyx-secondary'],
+    ['resource add second ocf:heartbeat:IPaddr2 ip=192.168.2.235', 'which res_ip has too'],
+    ['resource set res_ip ip=192.168.2.122', 'nyx-secondary already has the address'],
+    ['resource set res_ip nic=enp2s0\u200B', 'zero-width space'],
     ['resource set res_nginx resource-stickiness=200', 'Set `stickiness` instead'],
   ])('`%s` is refused', async (words, reason) => {
     const { version } = await cluster().lab.api(NODE).configuration();

@@ -19,6 +19,7 @@ import { sizes } from './sizes.ts';
 import { strayFiles } from './stray-files.ts';
 import { testNames } from './test-names.ts';
 import { testsWithoutTime } from './tests-without-time.ts';
+import { textDecoding } from './text-decoding.ts';
 import { untranslated } from './untranslated.ts';
 
 /** A rule that returns the violations in one file. */
@@ -31,6 +32,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
   'core-rule': coreRule,
   'blocking-io': blockingIo,
   'file-creation': fileCreation,
+  'text-decoding': textDecoding,
   'message-catalog': messageCatalog,
   untranslated,
   'name-lists': nameLists,

@@ -1,7 +1,7 @@
 /** Routes under `configuration`: get the current configuration and its history; check, preview or apply a new one. */
 
 import type { ClusterService, ConfigurationChange } from '@nyx/contract';
-import { forAnyReader, t } from '@nyx/foundation';
+import { decodeText, forAnyReader, t } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { forReader } from '../http/language.ts';
 import { CONFIGURATION_BYTES_MAX } from '../http/messages.ts';
@@ -77,6 +77,7 @@ function applyRoute(app: App, service: ClusterService): void {
         summary: 'Apply a configuration',
         description:
           `The body is JSON, or the file itself as \`${YAML}\` with \`origin\` and \`base\` in the query string. ` +
+          'A version comment from `nyxctl config show` in the file counts like `base`. ' +
           'In a two-node cluster, refused while the peer is absent and neither fenced nor known to have stopped.',
         tags: ['configuration'],
         querystring: Type.Object(
@@ -189,9 +190,13 @@ function historyRoutes(app: App, service: ClusterService): void {
 }
 
 export const configurationRoutes: RoutePlugin = async (app, { service }) => {
-  app.addContentTypeParser(YAML, { parseAs: 'string', bodyLimit: CONFIGURATION_BYTES_MAX }, (_request, text, done) => {
-    done(null, { document: String(text) });
-  });
+  app.addContentTypeParser(
+    YAML,
+    { parseAs: 'buffer', bodyLimit: CONFIGURATION_BYTES_MAX },
+    async (_request: unknown, body: Buffer) => ({
+      document: decodeText(body, t`the request body`),
+    }),
+  );
   showRoute(app, service);
   applyRoute(app, service);
   checkRoute(app, service);

@@ -2,7 +2,7 @@
  * Sanitizes the strings in every request. Names, reasons and origins end up in logs, the event log and terminals, where
  * a line break or escape sequence could forge output, and where a credential must never appear.
  */
-import { hasCredential, NyxError, printable, t } from '@nyx/foundation';
+import { firstLookAlike, hasCredential, NyxError, printable, t } from '@nyx/foundation';
 import type { FastifyInstance } from 'fastify';
 
 declare module 'fastify' {
@@ -30,8 +30,15 @@ function refuseCredential(text: string): void {
   );
 }
 
+/** Sanitizing would turn such a character into a space, and the agent would get a value that the user did not see. */
+function refuseInvisible(setting: string): void {
+  const found = firstLookAlike(/\p{Cf}/u.exec(setting)?.[0] ?? '');
+  if (found) throw new NyxError('NYX_CONFIG_LOOK_ALIKE', t`A value has an invisible character: ${found.name}.`, { remedy: t`Type the value again instead of pasting it.` });
+}
+
 function cleaned(value: unknown, mayBeSecret = false): unknown {
   if (typeof value === 'string' && !mayBeSecret) refuseCredential(printable(value));
+  if (typeof value === 'string' && mayBeSecret) refuseInvisible(value);
   if (typeof value === 'string') return printable(value);
   if (Array.isArray(value)) return value.map((each) => cleaned(each));
   if (typeof value !== 'object' || value === null) return value;

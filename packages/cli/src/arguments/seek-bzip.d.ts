@@ -2,7 +2,7 @@
 declare module 'seek-bzip' {
   const bunzip: {
     /** Decompresses bzip2 data. Throws a `TypeError` if the data is corrupt. */
-    decode(packed: Uint8Array): Buffer;
+    decode(packed: Uint8Array, output: { writeByte(byte: number): void }): void;
   };
   export default bunzip;
 }

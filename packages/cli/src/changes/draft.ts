@@ -4,7 +4,7 @@
  */
 
 import type { CommandAnswer } from '@nyx/api/client';
-import { checkDocument, withoutNumber } from '@nyx/config';
+import { checkDocument, splitVersionComment, withoutNumber } from '@nyx/config';
 import type { ConfigurationChange, ConfigurationPlan } from '@nyx/contract';
 import { isNyxError, listedInFull, type NyxErrorCode } from '@nyx/foundation';
 import type { CommandContext, GivenOptions, OptionDescriptions } from '../command.ts';
@@ -31,7 +31,7 @@ export async function showPlan(
     return printPlan(context, plan, showsActions);
   }
   const redactor = new (await import('@nyx/config/redactor')).Redactor();
-  const documents = [(await context.api().configuration()).document, change.document];
+  const documents = [(await context.api().configuration()).document, splitVersionComment(change.document).document];
   for (const document of documents) redactor.addConfiguration(document);
   // An invalid file may not be YAML, in which case its secrets cannot be found.
   const [before = '', after = ''] = plan.check.valid ? documents.map((each) => redactor.configuration(each)) : [];
@@ -40,7 +40,7 @@ export async function showPlan(
 }
 
 function printDifference({ terminal }: CommandContext, before: string, after: string): void {
-  const difference = differenceLines(before, after, terminal.styles);
+  const difference = differenceLines(before, splitVersionComment(after).document, terminal.styles);
   for (const line of difference) terminal.printVerbatim(line);
   if (difference.length > 0) terminal.print();
 }
@@ -110,7 +110,7 @@ async function warnAfterChange(context: CommandContext, { document, origin }: Co
     .api()
     .checkConfiguration(document, origin)
     .catch(() => null);
-  for (const { code, rendered } of (onNode ?? checkDocument(document, origin, {})).problems)
+  for (const { code, rendered } of (onNode ?? checkDocument(document, origin, { previous: document })).problems)
     if (URGENT.has(code)) context.terminal.note(`${rendered}\n`);
 }
 
@@ -166,7 +166,7 @@ export async function submitDraft(
       return EXIT.refused;
     }
     // The plan is for this version, so the change must be refused if the configuration has changed since.
-    agreed = { ...change, base: plan?.version ?? version };
+    agreed = { ...change, base: plan?.version ?? change.base ?? version };
   }
   return runChange(context, options, {
     async ask(wait) {

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { WitnessLocation } from '@nyx/config';
 import { marked } from '@nyx/foundation';
-import { readInputFile } from '../arguments/input-file.ts';
+import { MIB, readInputFile } from '../arguments/input-file.ts';
 import { UsageError } from '../arguments/usage-error.ts';
 import { readOwn } from '../host/node-files.ts';
 import type { Terminal } from '../terminal/terminal.ts';
@@ -41,7 +41,7 @@ export async function readCredentials(
   const saved = kept === null || file !== null ? null : savedIn(kept);
   if (saved) terminal.note(`Enter nothing to keep the credentials in the secret ${kept}.`);
   const credentials =
-    (file === null ? await terminal.askSecret(PROMPTS[backend]) : readInputFile(file)).trim() || saved;
+    (file === null ? await terminal.askSecret(PROMPTS[backend]) : readInputFile(file, MIB)).trim() || saved;
   if (!credentials) {
     if (backend === 'etcd') return { secret: null, credentials: null };
     throw new UsageError('The witness needs credentials.', 'Type them when asked, or pass them on standard input.');

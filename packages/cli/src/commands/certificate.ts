@@ -1,7 +1,7 @@
 /** `certificate`: prints the cluster's CA certificate, and installs or removes a site certificate. */
 
 import { marked, NyxError } from '@nyx/foundation';
-import { readInputFile } from '../arguments/input-file.ts';
+import { MIB, readInputFile } from '../arguments/input-file.ts';
 import { UsageError } from '../arguments/usage-error.ts';
 import type { Command, GivenOptions } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
@@ -67,7 +67,7 @@ export const certificateInstall: Command = {
   async run(context, _given, options) {
     const [chainFile, keyFile] = [options.value('cert'), options.value('key')];
     if (chainFile === null || keyFile === null) throw new UsageError('Both --cert and --key are required.');
-    const site = { certificatePem: readInputFile(chainFile), keyPem: readInputFile(keyFile) };
+    const site = { certificatePem: readInputFile(chainFile, MIB), keyPem: readInputFile(keyFile, MIB) };
     const scope = scopeOf(options);
     const { changed, expiresAt, missingOn } = await context.api().setSiteCertificate(site, scope);
     context.result({ changed, expiresAt, missingOn });

@@ -1,11 +1,13 @@
 /** `config plan` and `config apply`: preview and apply a configuration file. */
 
 import { resolve } from 'node:path';
-import { splitVersionComment, withVersion } from '@nyx/config';
+import { splitVersionComment, withUpdatedVersion } from '@nyx/config';
 import type { ConfigurationChange } from '@nyx/contract';
 import { rewriteConfigurationFile } from '@nyx/doctor/this-host';
+import { decodeText } from '@nyx/foundation';
 import { openForUpdate } from '@nyx/foundation/files';
-import { originOf, readInputFile } from '../arguments/input-file.ts';
+import { readDocumentFile } from '../arguments/document-file.ts';
+import { originOf } from '../arguments/input-file.ts';
 import { UsageError } from '../arguments/usage-error.ts';
 import { DRAFT_OPTIONS, exitCodeOfPlan, showPlan, submitDraft } from '../changes/draft.ts';
 import { withResolvedLinks } from '../changes/resolved-links.ts';
@@ -13,12 +15,13 @@ import type { Command, CommandContext } from '../command.ts';
 import { CONFIGURATION_FILE } from '../connection/configuration-file.ts';
 
 async function changeIn(context: CommandContext, path: string, isApplied = false): Promise<ConfigurationChange> {
-  const written = readInputFile(path);
+  const written = readDocumentFile(path);
   const text = await withResolvedLinks(context, written);
   // The node reads its own file whenever its manager starts, which must not need DNS.
   if (isApplied && text !== written && resolve(path) === CONFIGURATION_FILE) await rewriteConfigurationFile(path, text);
-  const { document, version } = splitVersionComment(text);
-  return { document, origin: originOf(path), ...(version === null ? {} : { base: version }) };
+  const { version } = splitVersionComment(text);
+  // The manager removes the version comment after validation, so that errors have the line numbers of this file.
+  return { document: text, origin: originOf(path), ...(version === null ? {} : { base: version }) };
 }
 
 export const configPlan: Command = {
@@ -69,11 +72,14 @@ async function noteVersion(path: string, version: number): Promise<void> {
     // The file is updated in place, so that it keeps its owner and mode.
     const file = await openForUpdate(path);
     try {
-      const { document, version: before } = splitVersionComment(await file.readFile('utf8'));
-      if (before === null) return;
-      const text = withVersion({ document, version });
-      await file.write(text, 0);
-      await file.truncate(Buffer.byteLength(text));
+      const bytes = await file.readFile();
+      const before = decodeText(bytes, path);
+      const text = withUpdatedVersion(before, version);
+      if (text === before) return;
+      // A byte order mark stays.
+      const start = bytes.length - Buffer.byteLength(before);
+      await file.write(text, start);
+      await file.truncate(start + Buffer.byteLength(text));
     } finally {
       await file.close();
     }

@@ -1,12 +1,14 @@
-import { withVersion } from '@nyx/config';
+import { checkDocument, documentText, splitVersionComment, withVersion } from '@nyx/config';
 import type { ConfigurationCheck } from '@nyx/contract';
 import { isNyxError, marked, NyxError } from '@nyx/foundation';
 import { updateFile } from '@nyx/foundation/files';
-import { originOf, readInputFile } from '../arguments/input-file.ts';
+import { readDocumentBytes, readDocumentFile } from '../arguments/document-file.ts';
+import { originOf } from '../arguments/input-file.ts';
 import { withResolvedLinks } from '../changes/resolved-links.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { CONFIGURATION_FILE, MANAGER_SILENT } from '../connection/configuration-file.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
+import { hasClusterState } from '../host/node-files.ts';
 import { counted } from '../screens/text.ts';
 import { versionIn } from './config-history.ts';
 
@@ -29,7 +31,7 @@ export const configShow: Command = {
       version === null ? await context.api().configuration() : await context.api().configurationAt(versionIn(version));
     // Print an old configuration without its version comment. With the comment, `config apply` would reject the file as
     // outdated, but the user wants to roll back to it.
-    const text = version === null ? withVersion(configuration) : configuration.document;
+    const text = version === null ? withVersion(configuration) : splitVersionComment(configuration.document).document;
     context.result(configuration);
     const path = options.value('output');
     if (path === null) context.terminal.printVerbatim(text.replace(/\n$/, ''));
@@ -53,16 +55,32 @@ interface Checked {
   readonly next: string | null;
 }
 
+/** Without the manager, the file of a member stands for the current configuration. */
+function acceptedDocument(): string | undefined {
+  try {
+    return hasClusterState() ? readDocumentFile(CONFIGURATION_FILE) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
 async function checkBest(
   context: CommandContext,
   options: GivenOptions,
-  document: string,
+  bytes: Buffer,
   origin: string,
 ): Promise<Checked> {
+  let written: string;
+  try {
+    written = documentText(bytes, origin);
+  } catch {
+    // Validation reports the size or the encoding like any other error of the file.
+    return { check: checkDocument(bytes, origin, {}), leftOut: null, next: null };
+  }
+  const document = await withResolvedLinks(context, written);
   if (options.has('document-only')) {
-    const { checkDocument } = await import('@nyx/config');
     const leftOut = 'agents and files on this host were not checked';
-    return { check: checkDocument(document, origin, {}), leftOut, next: null };
+    return { check: checkDocument(document, origin, { previous: acceptedDocument() }), leftOut, next: null };
   }
   try {
     if (!options.has('local')) {
@@ -73,7 +91,7 @@ async function checkBest(
     if (context.isRemote || !isNyxError(error) || !MANAGER_SILENT.has(error.code)) throw error;
   }
   const { checkOnHost } = await import('../host/host-inspection.ts');
-  return { check: await checkOnHost(document, origin), leftOut: null, next: 'doctor' };
+  return { check: await checkOnHost(document, origin, acceptedDocument()), leftOut: null, next: 'doctor' };
 }
 
 function printCheck(context: CommandContext, origin: string, { check, leftOut, next }: Checked): void {
@@ -106,7 +124,7 @@ export const configCheck: Command = {
   examples: ['nyxctl config check', 'nyxctl config check --document-only draft.yaml'],
   async run(context, [path = CONFIGURATION_FILE], options): Promise<ExitCode> {
     const origin = originOf(path);
-    const checked = await checkBest(context, options, await withResolvedLinks(context, readInputFile(path)), origin);
+    const checked = await checkBest(context, options, readDocumentBytes(path), origin);
     context.result(checked.check);
     printCheck(context, origin, checked);
     return checked.check.valid ? EXIT.done : EXIT.failed;

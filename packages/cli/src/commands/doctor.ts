@@ -7,7 +7,7 @@
 import { existsSync } from 'node:fs';
 import type { Examination } from '@nyx/contract';
 import { isNyxError } from '@nyx/foundation';
-import { readInputFile } from '../arguments/input-file.ts';
+import { readDocumentFile } from '../arguments/document-file.ts';
 import type { Command, CommandContext } from '../command.ts';
 import { CONFIGURATION_FILE, MANAGER_SILENT } from '../connection/configuration-file.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
@@ -28,7 +28,7 @@ async function examine(context: CommandContext): Promise<Examination> {
     );
     terminal.note();
     const { examineHost } = await import('../host/host-inspection.ts');
-    return examineHost(isThere ? readInputFile(CONFIGURATION_FILE) : '', CONFIGURATION_FILE);
+    return examineHost(isThere ? readDocumentFile(CONFIGURATION_FILE) : '', CONFIGURATION_FILE);
   }
 }
 

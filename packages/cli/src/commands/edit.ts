@@ -3,11 +3,12 @@
  */
 
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { NyxError } from '@nyx/foundation';
 import { createFile } from '@nyx/foundation/files';
+import { readDocumentBytes, readDocumentFile } from '../arguments/document-file.ts';
 import { DRAFT_OPTIONS, previewUnlessBusy, submitDraft } from '../changes/draft.ts';
 import { withResolvedLinks } from '../changes/resolved-links.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
@@ -45,7 +46,7 @@ async function editUntilDone(
 ): Promise<ExitCode> {
   for (;;) {
     openEditor(path, options.has('json'));
-    const document = await withResolvedLinks(context, readFileSync(path, 'utf8'));
+    const document = await withResolvedLinks(context, readDocumentFile(path));
     if (document === before) {
       context.result({ changed: false });
       context.terminal.print('Nothing was changed.');
@@ -79,7 +80,7 @@ export const edit: Command = {
         isTaken = true;
       });
     } finally {
-      if (isTaken || readFileSync(path, 'utf8') === before) rmSync(directory, { recursive: true });
+      if (isTaken || readDocumentBytes(path).equals(Buffer.from(before))) rmSync(directory, { recursive: true });
       else context.terminal.note(`Your edits are saved in ${path}`);
     }
   },

@@ -3,14 +3,14 @@
  * handled. On a node of the running cluster, it also starts Nyx as an observer.
  */
 
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { resolveHostNames } from '@nyx/doctor/this-host';
 import { marked, NyxError, withoutCommandMarks } from '@nyx/foundation';
 import { createFile, ensureOwnDirectory, replaceFile } from '@nyx/foundation/files';
 import type { ImportedCluster } from '@nyx/import';
 import { formatKeyFile, generateKey } from '@nyx/membership/key-file';
-import { readInputFile } from '../arguments/input-file.ts';
+import { MIB, readInputFile } from '../arguments/input-file.ts';
 import { UsageError } from '../arguments/usage-error.ts';
 import { TIMEOUT_DEFAULT_MS } from '../changes/change.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
@@ -19,6 +19,7 @@ import { CONFIGURATION_FILE, installFiles, KEY_FILE, secretFiles } from '../host
 import { startOwnNode } from '../host/node-service.ts';
 import { ownConfiguration, ownPorts, refuseMember } from '../host/own-membership.ts';
 import { PREFLIGHT_OPTIONS, requireReadyHost } from '../host/preflight.ts';
+import { readCibFile } from '../pacemaker/cib-file.ts';
 import { crmSimulate } from '../pacemaker/crm-simulate.ts';
 import { readHostFindings } from '../pacemaker/host-findings.ts';
 import { COROSYNC_CONF, outputOf, readRunningCib } from '../pacemaker/host-pacemaker.ts';
@@ -52,13 +53,13 @@ async function readBackup(path: string): Promise<Source> {
 
 async function readSource(named: string | undefined, options: GivenOptions): Promise<Source> {
   const conf = options.value('corosync');
-  const corosync = conf === null ? null : readInputFile(conf);
+  const corosync = conf === null ? null : readInputFile(conf, MIB);
   if (named !== undefined && /\.(tar|tgz|tbz2?)(\.\w+)?$/.test(named)) {
     const backup = await readBackup(named);
     return { cib: backup.cib, corosync: corosync ?? backup.corosync };
   }
-  const beside = corosync ?? (existsSync(COROSYNC_CONF) ? readFileSync(COROSYNC_CONF, 'utf8') : null);
-  if (named !== undefined) return { cib: readInputFile(named), corosync };
+  if (named !== undefined) return { cib: readCibFile(named), corosync };
+  const beside = corosync ?? (existsSync(COROSYNC_CONF) ? readInputFile(COROSYNC_CONF, MIB) : null);
   const remedy = marked`Start Pacemaker on this host, or specify a CIB file: [[nyxctl import cib.xml]]`;
   return { cib: await readRunningCib(remedy), corosync: beside };
 }

@@ -21,14 +21,10 @@ function checkName(name: string): void {
   );
 }
 
-/** Refuses a value that agents would not get as it was given. */
 async function askValue({ terminal }: CommandContext, name: string): Promise<string> {
   const value = (await terminal.askSecret(`Value of ${name}: `)).replace(/\r?\n$/, '');
   if (value.trim() === '')
     throw new UsageError('No value was given. Nothing was changed.', 'Type it at the prompt, or pipe it to stdin.');
-  // Decoding has replaced each invalid byte with U+FFFD.
-  if (value.includes('\uFFFD') || value.includes('\0'))
-    throw new UsageError('The value is not UTF-8 text. Nothing was changed.', 'Convert it, for example with iconv.');
   return value;
 }
 

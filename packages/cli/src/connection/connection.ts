@@ -1,9 +1,11 @@
 /** Locates the API and the ring process from the global options. Connections are opened on first use. */
-import { readFileSync, statSync } from 'node:fs';
+
+import { statSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import { type ApiClient, createApiClient, type Endpoint } from '@nyx/api/client';
-import { marked, NyxError } from '@nyx/foundation';
+import { codePointName, firstLookAlike, marked, NyxError } from '@nyx/foundation';
 import type { RingStatus } from '@nyx/membership/client';
+import { MIB, readInputFile } from '../arguments/input-file.ts';
 import { UsageError } from '../arguments/usage-error.ts';
 import type { CommandContext, GivenOptions } from '../command.ts';
 import type { Terminal } from '../terminal/terminal.ts';
@@ -11,18 +13,18 @@ import type { Terminal } from '../terminal/terminal.ts';
 const API_SOCKET_PATH = '/run/nyx/api.sock';
 
 function readTokenFile(path: string, terminal: Terminal): string {
-  try {
-    if ((statSync(path).mode & 0o077) !== 0) {
-      terminal.note(
-        marked`${terminal.noteStyles.warn('warning:')} the token file ${path} is accessible to other users. Restrict it with \`chmod 0600\`.`,
-      );
-    }
-    return readFileSync(path, 'utf8').trim();
-  } catch (cause) {
-    throw new NyxError('NYX_CLI_FILE_UNREADABLE', `Cannot read the token file ${path}: ${(cause as Error).message}.`, {
-      cause,
-    });
+  const token = readInputFile(path, MIB).trim();
+  if (((statSync(path, { throwIfNoEntry: false })?.mode ?? 0) & 0o077) !== 0) {
+    terminal.note(
+      marked`${terminal.noteStyles.warn('warning:')} the token file ${path} is accessible to other users. Restrict it with \`chmod 0600\`.`,
+    );
   }
+  const [stray] = /[^ -~]/u.exec(token) ?? [];
+  if (stray === undefined) return token;
+  const name = firstLookAlike(stray)?.name ?? codePointName(stray);
+  throw new NyxError('NYX_CLI_FILE_UNREADABLE', `The token file ${path} has a character that no token has: ${name}.`, {
+    remedy: 'Write only the token into the file.',
+  });
 }
 
 function remoteEndpoint(url: string, options: GivenOptions, terminal: Terminal): Endpoint {

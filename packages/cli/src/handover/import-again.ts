@@ -5,7 +5,7 @@ import { type ClusterConfiguration, SECRETS_DIRECTORY, secretsNamed } from '@nyx
 import { resolveHostNames } from '@nyx/doctor/this-host';
 import { listedInFull } from '@nyx/foundation';
 import { asManaging, hostNamesToImport, importCluster, importObstacles, withNewImport } from '@nyx/import';
-import { readInputFile } from '../arguments/input-file.ts';
+import { MIB, readInputFile } from '../arguments/input-file.ts';
 import { readHostFindings } from '../pacemaker/host-findings.ts';
 import { COROSYNC_CONF, readRunningCib } from '../pacemaker/host-pacemaker.ts';
 import { readTimeZone } from '../pacemaker/pacemaker-time-zone.ts';
@@ -15,7 +15,7 @@ import { currentConfiguration, type Handover, ORIGIN, promptOf, refuseFor } from
 import { checkVolumes } from './remaining-handlers.ts';
 
 export async function importRunning({ options }: Handover, current: ClusterConfiguration, carriesDrbdBans: boolean) {
-  const source = { cib: await readRunningCib(), corosync: readInputFile(COROSYNC_CONF) };
+  const source = { cib: await readRunningCib(), corosync: readInputFile(COROSYNC_CONF, MIB) };
   return importCluster({
     ...source,
     addresses: await resolveHostNames(hostNamesToImport(source)),

@@ -18,6 +18,7 @@ const PENDING_FILE = { kind: 'file', sizeBytes: Number.POSITIVE_INFINITY, exposu
 export async function checkOnHost(
   document: string,
   origin: string,
+  previous: string | undefined,
   pendingPaths: readonly string[] = [],
 ): Promise<ConfigurationCheck> {
   const { createAgentInspection } = await import('@nyx/agents');
@@ -27,7 +28,7 @@ export async function checkOnHost(
   try {
     const agents = await agentsBy(inspection.catalogue)(agentsNamed(document));
     const files = { inspect: (path: string) => (pendingPaths.includes(path) ? PENDING_FILE : hostFiles.inspect(path)) };
-    const surroundings: ValidationEnvironment = { host: thisHost(), files, agents };
+    const surroundings: ValidationEnvironment = { host: thisHost(), files, agents, previous };
     return checkDocument(document, origin, surroundings);
   } finally {
     await inspection.close();
@@ -71,7 +72,7 @@ async function withHostChecks<Result>(
       catalogue: inspection.catalogue,
       fencing: inspection.fencing,
       resolveSecret: secretsIn(SECRETS),
-      problemsOf: async (text: string) => (await checkOnHost(text, origin, pendingPaths)).problems,
+      problemsOf: async (text: string) => (await checkOnHost(text, origin, text, pendingPaths)).problems,
     };
     return await check(look);
   } finally {

@@ -15,6 +15,7 @@ import {
   openForUpdate,
   readSecretFile,
 } from '@nyx/foundation/files';
+import { readDocumentFile } from '../arguments/document-file.ts';
 
 export const CONFIGURATION_FILE = '/etc/nyx/nyx.yaml';
 export const KEY_FILE = '/etc/nyx/cluster.key';
@@ -37,7 +38,8 @@ export const secretFiles = (secrets: Readonly<Record<string, string>>): readonly
   });
 
 /** Returns the text of this host's configuration file, or `null` if there is none. */
-export const ownDocument = (): string | null => (existsSync(CONFIGURATION_FILE) ? readOwn(CONFIGURATION_FILE) : null);
+export const ownDocument = (): string | null =>
+  existsSync(CONFIGURATION_FILE) ? readDocumentFile(CONFIGURATION_FILE) : null;
 
 const unreadable = (path: string, cause: unknown): NyxError =>
   new NyxError('NYX_CLI_FILE_UNREADABLE', `Cannot read ${path}: ${(cause as Error).message}.`, { cause });

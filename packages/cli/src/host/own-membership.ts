@@ -1,17 +1,23 @@
 /**
  * Recognizes that this host is a cluster member, so that a command for new hosts never advises dismantling it.
  */
+
+import { existsSync } from 'node:fs';
 import { readConfiguration } from '@nyx/config';
 import { marked, NyxError } from '@nyx/foundation';
+import { readDocumentBytes } from '../arguments/document-file.ts';
 import type { CommandContext } from '../command.ts';
-import { CONFIGURATION_FILE, hasClusterState, ownDocument, RESET_NODE_COMMAND } from './node-files.ts';
+import { CONFIGURATION_FILE, hasClusterState, RESET_NODE_COMMAND } from './node-files.ts';
 
 /** The advice for an operator who may have run `restore` or one of its relatives to undo a change. */
 export const UNDO_ADVICE = marked`To undo a configuration change, run \`nyxctl config history\`, then \`nyxctl config rollback VERSION\`.`;
 
 /** Returns the configuration in this host's file, or `null` if the file is missing or invalid. */
 export function ownConfiguration() {
-  const read = readConfiguration(ownDocument() ?? '', CONFIGURATION_FILE);
+  const read = readConfiguration(
+    existsSync(CONFIGURATION_FILE) ? readDocumentBytes(CONFIGURATION_FILE) : '',
+    CONFIGURATION_FILE,
+  );
   return read.ok ? read.configuration : null;
 }
 
@@ -36,7 +42,7 @@ export function noteMembership({ terminal }: CommandContext, consequence: string
  */
 export async function refuseMember(context: CommandContext): Promise<void> {
   const ring = await context.ringStatus().catch(() => null);
-  const hasFile = ownDocument() !== null;
+  const hasFile = existsSync(CONFIGURATION_FILE);
   if (ring) {
     const repair = marked`${CONFIGURATION_FILE} is missing, so nyxd would not start again. Put it back: [[nyxctl config show --output ${CONFIGURATION_FILE}]]`;
     throw memberError(`${memberSentence(ring.cluster)} nyxd is running.`, hasFile ? '' : repair);

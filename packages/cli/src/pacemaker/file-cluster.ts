@@ -1,12 +1,22 @@
 /** Reads the cluster that a CIB, a configuration or a report describes. Each gives a model and a Nyx configuration. */
+
 import { isDeepStrictEqual } from 'node:util';
-import { type ClusterConfiguration, type ConfigurationError, readConfiguration } from '@nyx/config';
+import {
+  type ClusterConfiguration,
+  type ConfigurationError,
+  readConfiguration,
+  readStartConfiguration,
+} from '@nyx/config';
 import { withAssumedEdits } from '@nyx/config/editing';
 import { assumedModel } from '@nyx/crm/planning';
 import { NyxError } from '@nyx/foundation';
 import { type ClusterModel, isReplacedBy, modelPredictor, type Predictor } from '@nyx/scheduler';
-import { originOf, readInputBytes, readInputFile } from '../arguments/input-file.ts';
+import { readDocumentFile } from '../arguments/document-file.ts';
+import { MIB, originOf, readInputBytes } from '../arguments/input-file.ts';
 import type { Terminal } from '../terminal/terminal.ts';
+import { readCibFile } from './cib-file.ts';
+
+const REPORT_BYTES_MAX = 1024 * MIB;
 
 export interface FileCluster extends Predictor {
   /** Returns the name in Nyx of a resource or node. The import names a clone after the resource in it. */
@@ -20,13 +30,19 @@ export async function readFileCluster(
   atMs: number | null,
   terminal: Terminal,
 ): Promise<FileCluster> {
-  if (kind === 'cib') return clusterOfCib(readInputFile(path), atMs, terminal);
+  if (kind === 'cib') return clusterOfCib(readCibFile(path), atMs, terminal);
   if (kind === 'report') {
-    const { model, document } = await (await import('@nyx/report')).savedStateIn(readInputBytes(path), originOf(path));
+    const { model, document } = await (await import('@nyx/report')).savedStateIn(
+      readInputBytes(path, REPORT_BYTES_MAX),
+      originOf(path),
+    );
     return clusterOf({ ...model, nowMs: atMs ?? model.nowMs }, document);
   }
-  const document = readInputFile(path);
-  return clusterOf(assumedModel(configurationIn(document, originOf(path)), atMs ?? Date.now()), document);
+  const document = readDocumentFile(path);
+  const read = readStartConfiguration(document, originOf(path));
+  if (!read.ok) throw invalid(read.errors);
+  for (const { code, rendered } of read.warnings) if (code === 'NYX_CONFIG_LOOK_ALIKE') terminal.note(`${rendered}\n`);
+  return clusterOf(assumedModel(read.configuration, atMs ?? Date.now()), document);
 }
 
 async function clusterOfCib(cib: string, atMs: number | null, terminal: Terminal): Promise<FileCluster> {
@@ -49,8 +65,8 @@ async function clusterOfCib(cib: string, atMs: number | null, terminal: Terminal
 const invalid = (errors: readonly ConfigurationError[]): NyxError =>
   new NyxError(errors[0]?.code ?? 'NYX_API_INTERNAL', `${errors.map(({ rendered }) => rendered).join('\n\n')}\n`);
 
-function configurationIn(document: string, origin = 'the configuration'): ClusterConfiguration {
-  const read = readConfiguration(document, origin);
+function configurationIn(document: string): ClusterConfiguration {
+  const read = readConfiguration(document, 'the configuration');
   if (!read.ok) throw invalid(read.errors);
   return read.configuration;
 }

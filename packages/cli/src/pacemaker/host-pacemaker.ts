@@ -4,7 +4,7 @@
  */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import { NyxError } from '@nyx/foundation';
+import { decodeText, NyxError } from '@nyx/foundation';
 
 export const COROSYNC_CONF = '/etc/corosync/corosync.conf';
 export const PROGRAMS = '/usr/sbin';
@@ -15,23 +15,22 @@ export const OUTPUT_MAX = 256 * 1024 * 1024;
 interface Failure extends Error {
   readonly code?: number | string;
   readonly signal?: string | null;
-  readonly stderr?: string;
+  readonly stderr?: string | Buffer;
 }
 
-const lastLineOf = ({ stderr = '', message }: Failure): string => stderr.trim().split('\n').at(-1) || message;
+const lastLineOf = ({ stderr = '', message }: Failure): string => String(stderr).trim().split('\n').at(-1) || message;
 
 /**
  * Runs a program and returns its stdout. If the program fails, rejects with `NYX_CLI_FILE_UNREADABLE` and a message
  * that `what` cannot be read.
  */
 export async function outputOf(program: string, words: readonly string[], what: string): Promise<string> {
-  try {
-    return (await promisify(execFile)(program, words, { maxBuffer: OUTPUT_MAX })).stdout;
-  } catch (cause) {
-    throw new NyxError('NYX_CLI_FILE_UNREADABLE', `Cannot read ${what}: ${lastLineOf(cause as Failure)}.`, {
-      cause,
-    });
-  }
+  const { stdout } = await promisify(execFile)(program, words, { maxBuffer: OUTPUT_MAX, encoding: 'buffer' }).catch(
+    (cause: Failure) => {
+      throw new NyxError('NYX_CLI_FILE_UNREADABLE', `Cannot read ${what}: ${lastLineOf(cause)}.`, { cause });
+    },
+  );
+  return decodeText(stdout, what);
 }
 
 async function run(program: string, words: readonly string[], remedy?: string): Promise<string> {

@@ -1,11 +1,11 @@
 /** Terminal input and output. Results go to stdout and messages to stderr. Colors are used only on a terminal. */
 
-import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
 import { isatty } from 'node:tty';
-import { withoutCommandMarks } from '@nyx/foundation';
+import { notUtf8, withoutCommandMarks } from '@nyx/foundation';
 import picocolors from 'picocolors';
+import { MIB, readInputFile } from '../arguments/input-file.ts';
 import { foldMessage } from '../screens/text.ts';
 
 export type Style = (text: string) => string;
@@ -77,7 +77,7 @@ async function ask(question: string): Promise<string> {
 }
 
 async function askSecret(question: string): Promise<string> {
-  if (!isatty(0)) return readFileSync(0, 'utf8');
+  if (!isatty(0)) return readInputFile('-', MIB);
   const { stdin, stderr } = process;
   // Discard readline's output, which would otherwise echo the secret.
   const nowhere = new Writable({ write: (_part, _encoding, done) => done() });
@@ -91,7 +91,10 @@ async function askSecret(question: string): Promise<string> {
   try {
     printQuestion(question);
     // Ctrl-D closes the input without a line. Treat that as an empty answer.
-    return await lines.question('').catch(() => '');
+    const typed = await lines.question('').catch(() => '');
+    // readline has replaced the bytes of a terminal with another encoding.
+    if (typed.includes('\uFFFD')) throw notUtf8("The terminal's input");
+    return typed;
   } finally {
     lines.close();
     stderr.write('\n');

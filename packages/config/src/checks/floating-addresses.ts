@@ -5,7 +5,7 @@
 import { t } from '@nyx/foundation';
 import type { Path } from '../document/places.ts';
 import { quoted } from '../document/text-forms.ts';
-import { ADDRESS_AGENTS, IPV6_AGENT } from '../model/floating-addresses.ts';
+import { IPV6_AGENT, isAddressAgent } from '../model/floating-addresses.ts';
 import { type IpAddress, parseAddress, prefixLengthOf } from '../model/ip-address.ts';
 import { agentUses } from './agents.ts';
 import { type CheckContext, pathName, readEntriesOf, readItems } from './check-context.ts';
@@ -24,7 +24,7 @@ export function checkFloatingAddresses(context: CheckContext): void {
     ),
   );
   for (const use of agentUses(context.document)) {
-    if (!ADDRESS_AGENTS.includes(use.agent) && use.agent !== IPV6_AGENT) continue;
+    if (!isAddressAgent(use.agent)) continue;
     const mappings = [
       { path: [...use.path, 'parameters'], values: use.parameters },
       ...readEntriesOf(use['parameters-on']).map(([nodes, values]) => ({

@@ -4,7 +4,7 @@
  * Offsets are in UTF-16 code units, as the YAML parser counts them.
  */
 
-import { t } from '@nyx/foundation';
+import { codePointName, decodeText, isNyxError, NyxError, notUtf8, t } from '@nyx/foundation';
 import { LIMITS } from '../model/limits.ts';
 
 /** A range of the text. `end` is exclusive and not less than `start`. */
@@ -31,30 +31,29 @@ const START: Place = { start: 0, end: 0 };
 
 /** Returns the text without a byte order mark, and its encoding or size problem, if any. Never throws. */
 export function decodeDocument(document: string | Uint8Array): DecodedText {
+  try {
+    const whole = documentText(document, t`the file`);
+    const text = whole.startsWith(BYTE_ORDER_MARK) ? whole.slice(1) : whole;
+    return { text, problem: controlCharacter(text) };
+  } catch (error) {
+    if (!isNyxError(error)) throw error;
+    const { code, message, remedy } = error;
+    return { text: '', problem: { code: code as TextProblem['code'], message, remedy, place: START } };
+  }
+}
+
+/** Returns the text of a configuration file. Throws `NYX_CONFIG_TOO_LARGE` or `NYX_CONFIG_NOT_TEXT`. */
+export function documentText(document: string | Uint8Array, origin: string): string {
   if (document.length > LIMITS.characters) {
     const message =
       typeof document === 'string'
         ? t`the configuration has ${document.length} characters, but the limit is ${LIMITS.characters}`
-        : t`the configuration has ${document.length} bytes, but the limit is ${LIMITS.characters}`;
-    const remedy = t`Check that this is the right file.`;
-    return { text: '', problem: { code: 'NYX_CONFIG_TOO_LARGE', message, remedy, place: START } };
+        : t`${origin} is larger than the limit of ${LIMITS.characters} bytes for a configuration`;
+    throw new NyxError('NYX_CONFIG_TOO_LARGE', message, { remedy: t`Check that this is the right file.` });
   }
-  const decoded = typeof document === 'string' ? { text: document, problem: null } : decodeBytes(document);
-  const text = decoded.text.startsWith(BYTE_ORDER_MARK) ? decoded.text.slice(1) : decoded.text;
-  return { text, problem: decoded.problem ?? controlCharacter(text) };
-}
-
-function decodeBytes(bytes: Uint8Array): DecodedText {
-  const utf16 = (bytes[0] === 0xff && bytes[1] === 0xfe) || (bytes[0] === 0xfe && bytes[1] === 0xff);
-  const text = new TextDecoder('utf-8').decode(bytes);
-  if (utf16) return { text: '', problem: notText(t`the file is encoded in UTF-16`, START) };
-  try {
-    new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-    return { text, problem: null };
-  } catch {
-    const start = Math.max(0, text.indexOf('\uFFFD'));
-    return { text, problem: notText(t`the file contains a byte that is not valid UTF-8`, { start, end: start + 1 }) };
-  }
+  if (typeof document !== 'string') return decodeText(document, origin);
+  if (document.includes('\0')) throw notUtf8(origin);
+  return document;
 }
 
 function controlCharacter(text: string): TextProblem | null {
@@ -63,21 +62,18 @@ function controlCharacter(text: string): TextProblem | null {
     const endsLine = code === 0x0a || (code === 0x0d && text.charCodeAt(index + 1) === 0x0a);
     // Messages use some of these as marks, and the API would drop them from the document.
     const isNoncharacter = code >= 0xfdd0 && code <= 0xfdef;
-    const allowed = endsLine || code === 0x09 || (code >= 0x20 && code < 0x7f) || (code >= 0xa0 && !isNoncharacter);
-    if (!allowed) {
-      const name = `U+${code.toString(16).toUpperCase().padStart(4, '0')}`;
-      return notText(t`the file contains the control character ${name}`, { start: index, end: index + 1 });
-    }
+    if (endsLine || code === 0x09 || (code >= 0x20 && code < 0x7f) || (code >= 0xa0 && !isNoncharacter)) continue;
+    const [message, remedy] =
+      code === 0x0d
+        ? [t`the line ends with a carriage return (U+000D) alone`, t`Save the file with LF or CRLF line endings.`]
+        : [
+            t`the file contains the control character ${codePointName(text.charAt(index))}`,
+            t`Save the file as UTF-8 text without control characters.`,
+          ];
+    return { code: 'NYX_CONFIG_NOT_TEXT', message, remedy, place: { start: index, end: index + 1 } };
   }
   return null;
 }
-
-const notText = (message: string, place: Place): TextProblem => ({
-  code: 'NYX_CONFIG_NOT_TEXT',
-  message,
-  remedy: t`Save the file as UTF-8 text without control characters.`,
-  place,
-});
 
 /** A position for display: the line and column, starting at 1, and the text of the line. */
 export interface LinePosition {

@@ -178,7 +178,7 @@ class DocumentText {
     const last = (isMap(node) || isSeq(node)) && !node.flow ? node.items.at(-1) : undefined;
     if (last !== undefined) return this.#spanOf(last as ParsedPair | ParsedNode)[1];
     let end = node.range[1];
-    while (end > node.range[0] && /\s/.test(this.#text[end - 1] ?? '')) end -= 1;
+    while (end > node.range[0] && /[ \t\r\n]/.test(this.#text[end - 1] ?? '')) end -= 1;
     return end;
   }
 

@@ -3,7 +3,8 @@
  * all other settings come from the replicated configuration, so an error elsewhere in the file must not prevent
  * startup.
  */
-import { isMap, isScalar, parseDocument } from 'yaml';
+import { isMap, isScalar } from 'yaml';
+import { syntaxTreeOf } from './parse-yaml.ts';
 
 /** The keys that a node reads from its local file at every start. */
 const LOCAL_KEYS: ReadonlySet<string> = new Set([
@@ -28,7 +29,7 @@ const PLACEHOLDER = '\nfencing: unfenced\n';
  * the same. Returns `null` if the text is not a valid YAML mapping.
  */
 export function localPartOf(document: string): string | null {
-  const parsed = parseDocument(document, { logLevel: 'silent', uniqueKeys: false });
+  const parsed = syntaxTreeOf(document);
   const root = parsed.contents;
   if (parsed.errors.length > 0 || !isMap(root)) return null;
   // Such a watchdog follows the replicated configuration, like its witness.
@@ -46,5 +47,4 @@ export function localPartOf(document: string): string | null {
 }
 
 /** Whether a valid document has `ring-port`, and so does not rely on the default. */
-export const setsRingPort = (document: string): boolean =>
-  (parseDocument(document, { logLevel: 'silent' }).get('ring-port') ?? null) !== null;
+export const setsRingPort = (document: string): boolean => (syntaxTreeOf(document).get('ring-port') ?? null) !== null;

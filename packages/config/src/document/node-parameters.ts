@@ -6,7 +6,7 @@ import type {
   PrimitiveConfiguration,
 } from '../model/cluster-configuration.ts';
 import { placedPrimitives } from '../model/effective-meta.ts';
-import { ADDRESS_AGENTS, IPV6_AGENT } from '../model/floating-addresses.ts';
+import { isAddressAgent } from '../model/floating-addresses.ts';
 import { includesNode, isExcludedFrom } from '../model/node-exclusion.ts';
 import { nodesNamed } from './text-forms.ts';
 
@@ -38,7 +38,7 @@ export interface NeededInterface {
 export const neededInterfaces = (configuration: ClusterConfiguration, node: string): readonly NeededInterface[] =>
   placedPrimitives(configuration).flatMap((placed) => {
     const { id: resource, agent } = placed.primitive;
-    if (!ADDRESS_AGENTS.includes(agent) && agent !== IPV6_AGENT) return [];
+    if (!isAddressAgent(agent)) return [];
     const { ip, ipv6addr, nic, network_namespace } = parametersOnNode(configuration, placed.primitive, node).effective;
     const address = ip ?? ipv6addr;
     if (typeof address !== 'string' || network_namespace || isExcludedFrom(configuration, placed, node)) return [];

@@ -5,7 +5,17 @@
  * where it applies.
  */
 import { RecentResults, t } from '@nyx/foundation';
-import { Composer, type CST, type Document, Lexer, type ParsedNode, Parser, parseDocument, visit } from 'yaml';
+import {
+  Composer,
+  CST,
+  type Document,
+  Lexer,
+  type ParsedNode,
+  Parser,
+  parseDocument,
+  visit,
+  YAMLParseError,
+} from 'yaml';
 import { ERRORS_MAX, LIMITS } from '../model/limits.ts';
 import { lineStart, type Place } from './document-text.ts';
 import type { DocumentProblem } from './problem.ts';
@@ -55,33 +65,58 @@ function documentsOf(text: string): Syntax {
   return recent.get(text) ?? recent.keep(text, parseWithinLimits(text));
 }
 
-/** Returns the syntax tree of any text, with its errors. The tree is shared, so callers must not modify it. */
+/**
+ * Returns the syntax tree of any text, with its errors. A text past a limit has an error and no content. The tree is
+ * shared, so callers must not modify it.
+ */
 export function syntaxTreeOf(text: string): Document.Parsed {
   const { documents, beyond } = documentsOf(text);
   const [first, second] = documents;
-  return first && !second && !beyond ? first : parseDocument(text, { uniqueKeys: false });
+  if (first && !second && !beyond) return first;
+  const tree = parseDocument(beyond ? '' : text, { uniqueKeys: false, logLevel: 'error' });
+  if (beyond) tree.errors.push(new YAMLParseError([0, 0], 'RESOURCE_EXHAUSTION', 'the text exceeds a limit'));
+  return tree;
 }
 
+/** True for a token that the lexer inserts, and that is not part of the text. */
+export const isMarker = (token: string): boolean =>
+  token === CST.SCALAR || token === CST.DOCUMENT || token === CST.FLOW_END;
+
+/** Returns the tokens of the text, up to the first one past the limit. */
+export const tokensOf = (text: string): readonly string[] =>
+  new Lexer()
+    .lex(text)
+    .take(LIMITS.tokens + 1)
+    .toArray();
+
+/** True if the text has too many characters or tokens to be parsed. */
+export const isOversized = (text: string): boolean =>
+  text.length > LIMITS.characters || tokensOf(text).length > LIMITS.tokens;
+
 /**
- * Parses at most two YAML documents. To bound the cost, parsing stops at the first exceeded limit or after too many
- * errors.
+ * Parses at most two YAML documents. To bound the cost, the size is checked first, and parsing stops if the nesting is
+ * too deep or after too many errors.
  */
 function parseWithinLimits(text: string): Syntax {
+  if (text.length > LIMITS.characters)
+    return { documents: [], beyond: { place: { start: 0, end: 0 }, problem: tooLong } };
+  const lexed = tokensOf(text);
+  if (lexed.length > LIMITS.tokens) {
+    const start = lexed.slice(0, -1).reduce((offset, token) => offset + (isMarker(token) ? 0 : token.length), 0);
+    return { documents: [], beyond: { place: { start, end: start + 1 }, problem: tooLong } };
+  }
   let beyond: Beyond | null = null;
   function* tokens(): Generator<CST.Token> {
     const parser = new Parser();
-    let count = 0;
     let errors = 0;
-    for (const token of new Lexer().lex(text)) {
+    for (const token of lexed) {
       const place = { start: parser.offset, end: parser.offset + 1 };
       for (const part of parser.next(token)) {
         if (part.type === 'error' || part.type === 'directive') errors += 1;
         yield part;
       }
       if (errors > ERRORS_MAX) return;
-      count += 1;
       if (parser.stack.length > LIMITS.nesting) beyond = { place, problem: tooDeep };
-      else if (count > LIMITS.tokens) beyond = { place, problem: tooLong };
       if (beyond) return;
     }
     yield* parser.end();

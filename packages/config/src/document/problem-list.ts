@@ -20,6 +20,8 @@ export interface ProblemList {
   hasProblemAt(place: Place): boolean;
   /** True if at least one error, not just a warning, has been reported. */
   hasErrors(): boolean;
+  /** Formats a problem without recording it. */
+  render(place: Place, problem: DocumentProblem): ConfigurationError;
   /** Returns all problems sorted by position. Problems at the same position stay in reporting order. */
   inOrder(): readonly ConfigurationError[];
 }
@@ -34,7 +36,9 @@ export function problemList(origin: string, text: string): ProblemList {
   const counts = { error: 0, warning: 0 };
   let often: Place = { start: 0, end: 0 };
   const concealed: Place[] = [];
+  const render: ProblemList['render'] = (place, problem) => configurationError(origin, text, place, problem, concealed);
   return {
+    render,
     conceal: (place) => void concealed.push(place),
     readsOften(place) {
       often = place;
@@ -58,6 +62,6 @@ export function problemList(origin: string, text: string): ProblemList {
     inOrder: () =>
       found
         .toSorted((left, right) => left.place.start - right.place.start)
-        .map(({ place, problem }) => configurationError(origin, text, place, problem, concealed)),
+        .map(({ place, problem }) => render(place, problem)),
   };
 }

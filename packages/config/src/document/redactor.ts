@@ -3,6 +3,7 @@
  * agent can print its parameters in any form. Text that looks like a secret is replaced too, because a log can be
  * older than every stored configuration, and a node does not know the tokens that it has issued.
  */
+
 import {
   embeddedSecrets,
   embeddedSecretValues,
@@ -15,6 +16,7 @@ import {
   t,
 } from '@nyx/foundation';
 import { isPair, isScalar, parseDocument, visit } from 'yaml';
+import { isOversized } from './parse-yaml.ts';
 import type { Path } from './places.ts';
 
 /** Text that may reveal a secret. It is hidden as a precaution, but causes no warning. */
@@ -44,8 +46,9 @@ function isSecretAt(path: readonly string[], value: string): boolean {
   return (isFreeText(path) || name !== 'secret') && isSecretParameter(name, value);
 }
 
-/** Returns `null` for invalid YAML. The parser's message is not passed on, because it would quote the text. */
+/** Returns `null` for invalid or oversized YAML. The parser's message is not passed on, because it would quote the text. */
 function parseYaml(text: string) {
+  if (isOversized(text)) return null;
   // The failsafe schema keeps a password such as 0123 as it was written.
   const document = parseDocument(text, { schema: 'failsafe', uniqueKeys: false, logLevel: 'error' });
   if (document.errors.length > 0) return null;

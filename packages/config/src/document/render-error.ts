@@ -30,7 +30,7 @@ export function configurationError(
   const isConcealed = concealed.some((secret) => secret.start <= from + lineText.length && secret.end > from);
   // The user of an editing command has no file in which to look up a position.
   const isCommand = origin.startsWith('nyxctl ');
-  const hasExcerpt = !isConcealed && !(isCommand && severity === 'warning');
+  const hasExcerpt = text !== '' && !isConcealed && !(isCommand && severity === 'warning');
   const rendered = [
     isCommand ? `${severity} ${code}` : `${origin}:${line}:${column}: ${severity} ${code}`,
     `  ${message}`,

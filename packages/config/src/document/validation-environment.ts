@@ -95,4 +95,11 @@ export interface ValidationEnvironment {
   readonly agents?: KnownAgents;
   readonly files?: HostFiles;
   readonly checkTiming?: CheckTiming;
+  /**
+   * The configuration that this one replaces. A look-alike character or a shared address that it has too is only a
+   * warning. For a start, a join or a restore, which change nothing, this is the text itself.
+   */
+  readonly previous?: string | undefined;
+  /** The IP addresses that each node has now, by node name. */
+  readonly addressesOfNodes?: ReadonlyMap<string, readonly string[]>;
 }

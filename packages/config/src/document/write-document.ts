@@ -1,6 +1,6 @@
 /** Serializes a configuration as readable YAML. A collection that fits is written on one line. */
-import { toEnglish } from '@nyx/foundation';
-import { Document, isCollection, isMap, isPair, isScalar, type Node, type ParsedNode } from 'yaml';
+import { firstLookAlike, toEnglish } from '@nyx/foundation';
+import { Document, isCollection, isMap, isPair, isScalar, type Node, type ParsedNode, visit } from 'yaml';
 import type { Path } from './places.ts';
 import type { DocumentPart } from './to-document.ts';
 
@@ -23,6 +23,12 @@ export function writeDocument(
     const key = JSON.stringify(path);
     places.set(key, [...(places.get(key) ?? []), text]);
   }
+  // Validation accepts a look-alike character only in quotes.
+  visit(document, {
+    Scalar(_, scalar) {
+      if (typeof scalar.value === 'string' && firstLookAlike(scalar.value)) scalar.type = 'QUOTE_DOUBLE';
+    },
+  });
   layOut(document.contents as Node, [], places);
   if (heading !== '') document.commentBefore = commentText(heading);
   return document.toString({ lineWidth: 0, flowCollectionPadding: true });

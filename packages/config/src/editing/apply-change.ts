@@ -1,7 +1,7 @@
 /** Applies a change of one entry to the text of the configuration file, for both `nyxctl` and the console. */
 import { isDeepStrictEqual } from 'node:util';
 import type { ConstraintChange, EntryChange, NamedEntryChange } from '@nyx/contract';
-import { NyxError, t } from '@nyx/foundation';
+import { firstLookAlike, NyxError, t } from '@nyx/foundation';
 import {
   type DocumentEdit,
   type DocumentPath,
@@ -162,13 +162,38 @@ function changed(document: string, change: EntryChange, note: Note): string {
 }
 
 /**
+ * An edit puts such a character in quotes, where validation accepts it, so the typed text is checked instead. A word that the
+ * configuration already has passes, because a form sends it again.
+ */
+function refuseLookAlikes(document: string, change: EntryChange): void {
+  const typed = change.noun === 'constraint' ? { constraint: change.add } : { when: change.when, ...change.set };
+  for (const [field, value = ''] of Object.entries(typed)) {
+    const text = /(^|\.)description$/.test(field) ? field : `${field} ${value}`;
+    for (const { 0: word, index } of text.matchAll(/[^ ]+/g)) {
+      const found = firstLookAlike(word);
+      if (!found || JSON.stringify(readValue(document) ?? '').includes(JSON.stringify(word).slice(1, -1))) continue;
+      const column = index + found.index - field.length;
+      const message =
+        column > 0
+          ? t`Character ${column} of the value of ${field} is invisible, or only looks like ASCII: ${found.name}.`
+          : t`The key ${field} has a character that is invisible, or only looks like ASCII: ${found.name}.`;
+      throw new NyxError('NYX_CONFIG_LOOK_ALIKE', message, {
+        remedy: t`Delete the character, or type it again in ASCII. If the value needs it, write the value in double quotes in the configuration file.`,
+        data: { field },
+      });
+    }
+  }
+}
+
+/**
  * Returns the edited text, without validating it. Everything that the change does not name stays as it is written, and a
  * change that would only reformat a value returns `document`.
  *
  * Removing something that is absent succeeds and calls `note`, so that a misspelled name is noticed. Throws
- * `NYX_CLI_ENTRY_EXISTS`, `NYX_CLI_NOT_EDITED`, or the error for an unknown entry.
+ * `NYX_CLI_ENTRY_EXISTS`, `NYX_CLI_NOT_EDITED`, `NYX_CONFIG_LOOK_ALIKE`, or the error for an unknown entry.
  */
 export function applyEntryChange(document: string, change: EntryChange, note: Note = () => {}): string {
+  refuseLookAlikes(document, change);
   const edited = changed(document, change, note);
   const isSame = [readValue, resourceOrder].every((read) => isDeepStrictEqual(read(edited), read(document)));
   return isSame ? document : edited;

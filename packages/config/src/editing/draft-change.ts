@@ -111,7 +111,7 @@ export function draftEntryChange(
   const document = editOrProblem(source.document, change);
   if (typeof document !== 'string') return { problems: [document], proposal: null };
   const origin = originOfChange(change);
-  const surroundings = withSecrets(host, Object.values(secrets));
+  const surroundings = { ...withSecrets(host, Object.values(secrets)), previous: source.document };
   const check = checkDocument(document, origin, surroundings);
   const known = checkDocument(source.document, origin, surroundings).problems.map(({ message }) => message);
   const relevant = check.problems.filter(({ severity, message }) => severity === 'error' || !known.includes(message));

@@ -3,8 +3,10 @@ import type { ClusterConfiguration } from './cluster-configuration.ts';
 import { placedPrimitives } from './effective-meta.ts';
 import { prefixLengthOf } from './ip-address.ts';
 
-export const ADDRESS_AGENTS: readonly string[] = ['ocf:heartbeat:IPaddr2', 'ocf:heartbeat:IPaddr'];
+const ADDRESS_AGENTS: readonly string[] = ['ocf:heartbeat:IPaddr2', 'ocf:heartbeat:IPaddr'];
 export const IPV6_AGENT = 'ocf:heartbeat:IPv6addr';
+
+export const isAddressAgent = (agent: string): boolean => ADDRESS_AGENTS.includes(agent) || agent === IPV6_AGENT;
 
 /** A floating IP address, and the interface and prefix length configured for it, if any. */
 export interface FloatingAddress {

@@ -7,10 +7,9 @@
  */
 
 import { type StatsListener, unwatchFile, watchFile } from 'node:fs';
-import { readFile } from 'node:fs/promises';
-import { splitVersionComment, withVersion } from '@nyx/config';
+import { documentText, LIMITS, splitVersionComment, withVersion } from '@nyx/config';
 import type { Log } from '@nyx/foundation';
-import { replaceFile, trustedRealPath } from '@nyx/foundation/files';
+import { readStart, replaceFile, trustedRealPath } from '@nyx/foundation/files';
 import type { KeptDocument } from '../replicated/state/document-revisions.ts';
 
 /** How often the file's timestamps and size are polled. */
@@ -36,6 +35,12 @@ export interface LocalFileOptions {
   readonly log: Log;
 }
 
+/** Returns `null` if the file is missing, too large or not UTF-8. Such a file is never replaced. */
+const readText = (path: string): Promise<string | null> =>
+  readStart(path, LIMITS.characters)
+    .then((bytes) => documentText(bytes, path))
+    .catch(() => null);
+
 export class LocalFile {
   readonly #options: LocalFileOptions;
   /**
@@ -60,7 +65,7 @@ export class LocalFile {
     const { path, digestOf, onDigest, log } = this.#options;
     clearTimeout(this.#retry);
     const followed = this.#followed;
-    const text = await readFile(path, 'utf8').catch(() => null);
+    const text = await readText(path);
     if (text === this.#text || followed !== this.#followed) return;
     this.#text = text;
     try {
@@ -98,11 +103,11 @@ export class LocalFile {
 
   async #update([current, ...earlier]: readonly KeptDocument[]): Promise<Outcome> {
     const { path, mayFollow, log } = this.#options;
-    const text = await readFile(path, 'utf8').catch(() => null);
+    const text = await readText(path);
     if (text === null || current === undefined) return 'stays';
     const { document, version } = splitVersionComment(text);
     if (await this.#isEquivalent(document, current)) return 'up-to-date';
-    const isEarlierRevision = earlier.some((kept) => kept.document === document);
+    const isEarlierRevision = earlier.some((kept) => splitVersionComment(kept.document).document === document);
     if (!isEarlierRevision && !(await this.#isEquivalent(document, earlier[0]))) return 'stays';
     if (!(await mayFollow(document, current.document))) return 'stays';
     const next = { document: current.document, version: current.documentRevision.version };

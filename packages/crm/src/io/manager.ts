@@ -77,6 +77,7 @@ import { LocalSync } from './local-sync.ts';
 import { type Origin, type OriginOptions, readOrigin } from './origin.ts';
 import { PendingCommands } from './pending-commands.ts';
 import { PromotionClaims } from './promotion-claims.ts';
+import { previousDocument, withBase } from './proposed-change.ts';
 import { refuseUnlessSilent, sharedProbes, withAnswers, withProbeRefusals } from './recovery.ts';
 import { RingSession } from './ring-session.ts';
 import type { StateStore } from './state-store.ts';
@@ -96,6 +97,8 @@ export interface ManagerOptions extends AgentRunnerPorts, WitnessRunnerPorts, Or
   readonly queryWorkerProgram: URL;
   /** Loads the metadata of this host's agents. If absent, validation skips the agent checks. */
   readonly agentsOf?: (names: readonly string[]) => Promise<KnownAgents>;
+  /** Asks the hosts for their IP addresses, by node ID. If absent, validation knows only the addresses of the links. */
+  readonly askAddresses?: () => Promise<ReadonlyMap<number, { readonly addresses: readonly string[] }>>;
   /** Warns all users who are logged in on this host. */
   readonly broadcast?: (text: string) => void;
 }
@@ -502,6 +505,11 @@ class Manager implements RunningManager {
   readonly #queries = configurationQueries({
     ask: (...query) => this.#queryWorker.ask(...query),
     agentsOf: (names) => this.#options.agentsOf?.(names),
+    addressesOfNodes: async () => {
+      const answers = await this.#options.askAddresses?.();
+      const nodes = this.#core.configuration?.nodes ?? [];
+      return new Map(nodes.map(({ id, name }) => [name, answers?.get(id)?.addresses ?? []]));
+    },
     ports: () => this.#options,
     revisions: () => this.#revisions(),
     version: () => this.configurationDocument().version,
@@ -580,7 +588,8 @@ class Manager implements RunningManager {
   async submit(command: ClusterCommand, requester: Submitter = this.#self): Promise<CommandAcceptance> {
     if (command.type === 'configure') {
       const check = () => this.checkConfiguration(command.document, command.origin, requester.by);
-      await rejectIfInvalid(this.#queryWorker, requester.by, command, check);
+      const previous = previousDocument(this.#revisions(), command.document);
+      await rejectIfInvalid(this.#queryWorker, requester.by, command, previous, check);
     }
     if (command.type === 'recover') {
       refuseUnlessSilent(await withAnswers(this.#core.recovery(), this.#options.network), command.confirm);
@@ -590,6 +599,7 @@ class Manager implements RunningManager {
       if (this.endSignal.aborted) throw new NyxError('NYX_CLUSTER_NOT_READY', t`the cluster manager has stopped`);
       return this.#commands.submit(step, requester);
     };
+    if (command.type === 'configure') return submit(withBase(this.#revisions(), command));
     if (command.type === 'move')
       return submit(command).catch((error) => this.#rethrowWithReason(error, command, requester.by));
     if (command.type !== 'use-local-data') return submit(command);

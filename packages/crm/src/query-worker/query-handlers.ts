@@ -7,7 +7,6 @@
 import {
   agentsNamed,
   checkDocument,
-  type KnownAgents,
   localDifferences,
   mayFollow,
   readValue,
@@ -158,18 +157,20 @@ function explainAbsence(
   }
 }
 
+/** The part of the validation environment that the main thread collects for each change. */
+export type ChangeFacts = Pick<ValidationEnvironment, 'agents' | 'previous' | 'addressesOfNodes'>;
+
 /** Returns the query handlers by name. `surroundings` describes this host, except for its agents. */
 export const queryHandlers = (surroundings: Omit<ValidationEnvironment, 'agents'>) => {
   const { files: _, ...withoutFiles } = surroundings;
-  const check = (document: string, origin: string, agents: KnownAgents | null, scope?: CheckScope) => {
-    const seen = scope === 'document' ? withoutFiles : surroundings;
-    return checkDocument(document, origin, agents === null ? seen : { ...seen, agents });
-  };
+  const check = (document: string, origin: string, facts: ChangeFacts, scope?: CheckScope) =>
+    checkDocument(document, origin, { ...(scope === 'document' ? withoutFiles : surroundings), ...facts });
   return {
     agentsNamed,
     check,
     /** Validates the configuration without the checks that depend on this host. */
-    checkAlone: (document: string, origin: string): ConfigurationCheck => checkDocument(document, origin, {}),
+    checkAlone: (document: string, origin: string, previous?: string): ConfigurationCheck =>
+      checkDocument(document, origin, { previous }),
     /** The digest by which configurations are compared, or an empty string if the configuration is invalid. */
     digestOf: (document: string): string => {
       const reading = readDocument(document, '');
@@ -180,16 +181,15 @@ export const queryHandlers = (surroundings: Omit<ValidationEnvironment, 'agents'
       const [one, other] = [readDocument(before, ''), readDocument(after, '')];
       return one.ok && other.ok && mayFollow(one.configuration, other.configuration, gone);
     },
-    plan: (basis: DryRunBasis, change: ConfigurationChange, agents: KnownAgents | null) =>
-      planOf(basis, change, check(change.document, change.origin, agents, 'host')),
+    /** `written` still has the version comment, so that the line numbers of errors are those of the client's file. */
+    plan: (basis: DryRunBasis, change: ConfigurationChange, written: string, facts: ChangeFacts) =>
+      planOf(basis, change, check(written, change.origin, facts, 'host')),
     changedHere,
     planCommand,
     editableEntries,
     entryDifferences,
-    draft: (basis: DryRunBasis, source: DraftSource, agents: KnownAgents | null) =>
-      draftEntryChange(source, { ...surroundings, ...(agents && { agents }) }, (change, result) =>
-        planOf(basis, change, result),
-      ),
+    draft: (basis: DryRunBasis, source: DraftSource, facts: ChangeFacts) =>
+      draftEntryChange(source, { ...surroundings, ...facts }, (change, result) => planOf(basis, change, result)),
     checkCommands(basis: DryRunBasis, commands: readonly PlannedCommand[]) {
       const environment = queryEnvironment();
       return commands.map((command) => predictRefusal(basis, environment, command));

@@ -248,11 +248,12 @@ export async function rejectIfInvalid(
   queryWorker: QueryWorker,
   caller: string,
   { document, origin }: ConfigurationChange,
+  previous: string | undefined,
   check: () => Promise<ConfigurationCheck>,
 ): Promise<void> {
   const { valid, problems } = await check().catch((error: unknown) => {
     if (!isNyxError(error) || error.code !== 'NYX_CLUSTER_QUERY_TOO_COSTLY') throw error;
-    return queryWorker.ask(caller, 'checkAlone', () => [document, origin]);
+    return queryWorker.ask(caller, 'checkAlone', () => [document, origin, previous]);
   });
   const errors = problems.filter((problem) => problem.severity === 'error');
   const [first] = errors;

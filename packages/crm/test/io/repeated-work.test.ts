@@ -31,7 +31,7 @@ test('nyxctl parses the old and the new file once to add a resource', () => {
 test('the query worker parses a file once for all queries about it', () => {
   const [text, parsed, queries] = [unseenDocument(), watchParser(), queryHandlers({})];
   queries.agentsNamed(text);
-  queries.check(text, 'new.yaml', null);
+  queries.check(text, 'new.yaml', {});
   queries.secretsNamed(text);
   queries.digestOf(text);
   expect(parsed()).toEqual([text]);

@@ -16,7 +16,7 @@ it('an installed manager can start its query worker', { timeout: 300_000 }, asyn
     const [, program = ''] =
       /new URL\("([^"]*nyx-query-worker[^"]*)", import\.meta\.url\)/.exec(readFileSync(manager, 'utf8')) ?? [];
     const queryWorker = new QueryWorker(new URL(program, pathToFileURL(manager)));
-    const check = await queryWorker.ask('a test', 'check', () => ['colour: blue', 'nyx.yaml', null]);
+    const check = await queryWorker.ask('a test', 'check', () => ['colour: blue', 'nyx.yaml', {}]);
     queryWorker.close();
     expect(check.problems.map(({ code }) => code)).toContain('NYX_CONFIG_UNKNOWN_KEY');
   } finally {

@@ -25,7 +25,7 @@ const queryWorkerWith = (limits: Partial<QueryWorkerLimits> = {}, program = PROG
 const document = (key = '/key'): string =>
   `cluster: nyx\nkey-file: ${key}\nnodes:\n  a: { id: 1, links: [10.0.0.1] }\n  b: { id: 2, links: [10.0.0.2] }\nfencing: unfenced\n`;
 const check = (queryWorker: QueryWorker, caller: string, text = document()) =>
-  queryWorker.ask(caller, 'check', () => [text, 'nyx.yaml', null]);
+  queryWorker.ask(caller, 'check', () => [text, 'nyx.yaml', {}]);
 
 describe('the query worker', () => {
   it('answers queries and passes their errors on', async () => {
@@ -57,7 +57,7 @@ describe('the query worker', () => {
       frozenBy: null,
     } as const;
     const plan = (text: string) =>
-      queryWorker.ask('a', 'plan', () => [basis, { document: text, origin: 'nyx.yaml' }, null]);
+      queryWorker.ask('a', 'plan', () => [basis, { document: text, origin: 'nyx.yaml' }, text, {}]);
     expect(await plan(`${document()}defaults: { stickiness: 7 }\n`)).toMatchObject({
       version: 1,
       refusal: null,
@@ -99,7 +99,9 @@ describe('the query worker', () => {
   it('does not let a hung file system block a change, and still rejects an invalid configuration', async () => {
     const queryWorker = queryWorkerWith({ hangMs: 1000 });
     const submit = (text: string) =>
-      rejectIfInvalid(queryWorker, 'a', { document: text, origin: 'nyx.yaml' }, () => check(queryWorker, 'a', text));
+      rejectIfInvalid(queryWorker, 'a', { document: text, origin: 'nyx.yaml' }, undefined, () =>
+        check(queryWorker, 'a', text),
+      );
     await submit(document('/hanging'));
     await expect(submit(`${document('/hanging')}colour: blue\n`)).rejects.toMatchObject({
       code: 'NYX_CONFIG_UNKNOWN_KEY',

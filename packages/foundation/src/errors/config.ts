@@ -3,8 +3,12 @@ import type { ErrorDescription } from './error-description.ts';
 /** Validation errors in the configuration file, and in the files and agents that it refers to. */
 export const CONFIG_ERRORS = {
   NYX_CONFIG_NOT_TEXT: {
-    meaning: 'The configuration is not UTF-8 text.',
+    meaning: 'A configuration, a password or another input is not UTF-8 text.',
     remedy: 'Save the file as UTF-8 text without control characters.',
+  },
+  NYX_CONFIG_LOOK_ALIKE: {
+    meaning: 'A key or a value contains a character that is invisible, or only looks like ASCII.',
+    remedy: 'Delete the character, or type it again in ASCII. If the value needs it, put the value in double quotes.',
   },
   NYX_CONFIG_TOO_LARGE: {
     meaning: 'The configuration exceeds the size limit.',
@@ -83,7 +87,7 @@ export const CONFIG_ERRORS = {
     remedy: 'Write a valid IPv4 or IPv6 address, and a prefix length that fits it.',
   },
   NYX_CONFIG_DUPLICATE_ADDRESS: {
-    meaning: 'A link address appears twice in the node list, or is also a floating address.',
+    meaning: 'Two links, two resources, or a node and a resource have the same address.',
     remedy: 'Use a unique address for each link and each floating address.',
   },
   NYX_CONFIG_UNEQUAL_LINKS: {

@@ -10,6 +10,7 @@ export {
 } from './kernel-interfaces.ts';
 export { isReadFault, LastGood } from './last-good.ts';
 export { overwrite } from './overwrite.ts';
+export { readStart } from './read-start.ts';
 export { previousFileOf, RotatingFile, readRotatedJson } from './rotating-file.ts';
 export { exposureOf, isPlanted, isRedirected, isSharedDirectory, readSecretFile } from './secret-file.ts';
 export {

@@ -4,7 +4,7 @@
  * The input is untrusted: a DOCTYPE declaration (and thus any custom entity) is rejected, depth and size are limited,
  * and every error gives the line and column.
  */
-import { NyxError } from '@nyx/foundation';
+import { firstLookAlike, NyxError } from '@nyx/foundation';
 import { SaxesParser } from 'saxes';
 import type { XmlElement } from './xml-tree.ts';
 
@@ -40,6 +40,8 @@ export function parseXml(text: string): XmlElement {
   parser.on('error', (error) => {
     const ampersand = bareAmpersandIn(text.slice(0, parser.position));
     if (ampersand) fail('"&" must be written as "&amp;"', ampersand);
+    const found = firstLookAlike(text.charAt(parser.position - 1));
+    if (found) fail(`this character is invisible, or only looks like ASCII: ${found.name}`);
     fail(error.message.replace(/^\d+:\d+:\s*/, ''));
   });
   parser.on('doctype', () => fail('a DOCTYPE declaration is not allowed'));

@@ -68,7 +68,7 @@ scene.boot();
 scene.settle();
 const change = { document: mixedDocument(parts + 1), origin: 'new.yaml' };
 const basis = structuredClone(scene.core('node-2').dryRunBasis());
-counted('preview', () => queryHandlers({}).plan(basis, change, null));
+counted('preview', () => queryHandlers({}).plan(basis, change, change.document, {}));
 scene.ask('node-2', { type: 'configure', ...change });
 lookAfter(500);
 scene.submit('node-2', { type: 'standby', nodes: ['node-1'], stopServices: false });

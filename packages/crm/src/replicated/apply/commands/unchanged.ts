@@ -2,7 +2,7 @@
  * Recognizes a command whose declared state already holds, and accepts it without a version or an event (decision 0076).
  */
 
-import { type ClusterConfiguration, splitVersionComment } from '@nyx/config';
+import type { ClusterConfiguration } from '@nyx/config';
 import type { ClusterCommand, StoredToken } from '@nyx/contract';
 import { assertNever } from '@nyx/foundation';
 import { parseMoment } from '@nyx/scheduler/replay';
@@ -106,11 +106,14 @@ function isSatisfied(context: Configured, command: ClusterCommand): boolean {
   }
 }
 
+/** Members of all releases must decide alike, so this is narrower than `splitVersionComment`. */
+const FIRST_LINE_VERSION = /^# Taken from version \d+ of the configuration\b[^\n]*\n/;
+
 /** Comments count, because the cluster stores them. The version comment and final line break of `config show` do not. */
 function isCurrentDocument({ state, environment }: Configured, { document, origin }: CommandOf<'configure'>): boolean {
   const current = state.committed;
   if (document === current.document) return true;
-  const bare = (text: string): string => splitVersionComment(text).document.trimEnd();
+  const bare = (text: string): string => text.replace(FIRST_LINE_VERSION, '').trimEnd();
   const reading = environment.readDocument(document, origin);
   return reading.ok && reading.digest === current.documentDigest && bare(reading.document) === bare(current.document);
 }
