@@ -40,8 +40,10 @@ export {
   withoutPeriod,
   withPeriod,
 } from './listed.ts';
+export { codePointName, firstLookAlike } from './look-alikes.ts';
 export { memoized } from './memoized.ts';
 export { misspelledWord, nearestWord } from './nearest.ts';
+export { hasNewerFormat } from './newer-format.ts';
 export { type Log, type LogLevel, type MonotonicClock, type Random, silentLog, type WallClock } from './ports.ts';
 export { printable, printableMessage, quoted, shellWord, withoutArrows } from './printable.ts';
 export { RecentResults } from './recent-results.ts';
@@ -50,4 +52,5 @@ export { type Exposure, restrictAccess } from './secrets/exposure.ts';
 export { KnownSecrets, replaceMatches } from './secrets/known-secrets.ts';
 export * from './secrets/recognition.ts';
 export { shared } from './shared.ts';
+export { decodeText, notUtf8 } from './text.ts';
 export { within } from './within.ts';
