@@ -42,9 +42,14 @@ describe.skipIf(!canRunSoftware || skipReasonForSystemd() !== null)('nyxctl data
       const reinstall = `rm -r /var/lib/redis/* /etc/redis/nyx.conf; cp -p /root/redis.conf /etc/redis
         systemctl unmask redis-server; systemctl start redis-server`;
       await pair.run(second, `nyxctl stop redis --yes; ${reinstall}; nyxctl start redis || true`);
-      await pair.run(second, add);
+      expect(await pair.run(second, add)).toContain(`${first} is not the primary`);
+      // The other copy is empty, so no data is given up.
+      await pair.run(second, `nyxctl database promote redis ${first}`);
       expect(await pair.untilRedundant()).toEqual({ primary: first, replica: second });
       expect(await pair.ask(second, `${CLIENT} get owner`)).toBe('second');
+
+      await pair.run(second, `nyxctl standby ${second} --yes; ${reinstall}`);
+      expect(await pair.run(second, `nyxctl unstandby ${second} || true; ${add}`)).toContain(`${second} is current`);
 
       await pair.run(first, 'nyxctl resource remove redis-ip --yes; nyxctl resource remove redis --yes');
       await pair.run(
