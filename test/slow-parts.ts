@@ -13,6 +13,7 @@ export const MINUTES: Readonly<Record<string, number>> = {
   [inLab('packaging/upgrade')]: 8,
   [inLab('packaging/upgrade-from-release')]: 7,
   [inLab('operation/tour')]: 7,
+  [inLab('recipes/database-upgrade')]: 5,
   [inLab('operation/adoption')]: 7,
   [inLab('console/console-reference')]: 6,
   [inLab('console/console')]: 5,

@@ -18,7 +18,7 @@ echo 'server { listen 127.0.0.1:8079; return 200 ok; }' >/etc/nginx/conf.d/monit
 echo 'add_header X-Nyx-Node $hostname;' >/etc/nginx/conf.d/node.conf`;
 
 /** On a busy test machine, a restart of nyxd can take longer than the 15 s that peers wait by default. */
-const EXTEND_RESTART_TIMEOUT = `mkdir -p /etc/systemd/system/nyxd.service.d
+export const EXTEND_RESTART_TIMEOUT = `mkdir -p /etc/systemd/system/nyxd.service.d
 printf '[Service]\\nEnvironment=NYX_RESTART_WITHIN=1min\\n' >/etc/systemd/system/nyxd.service.d/restart-timeout.conf
 systemctl daemon-reload`;
 

@@ -16,8 +16,10 @@ export interface Recipe {
 }
 
 /** Returns the recipe whose page is `NAME.md`. `edit` makes the replacements that the page asks of its reader. */
-export function recipe(name: string, edit = (page: string) => page): Recipe {
-  const text = edit(pageAt(`docs/guides/recipes/${name}.md`));
+export const recipe = (name: string, edit = (page: string) => page): Recipe =>
+  recipeIn(edit(pageAt(`docs/guides/recipes/${name}.md`)));
+
+export function recipeIn(text: string): Recipe {
   const [installation = ''] = text.match(/(?:^ {4}(?:apt|systemctl) .*\n)+|(?<=`)apt install [^`]+/m) ?? [];
   const blocks = (language: string): readonly string[] =>
     [...text.matchAll(new RegExp(`^\`\`\`${language}\\n(.*?)^\`\`\``, 'gms'))].map(([, block = '']) => block);

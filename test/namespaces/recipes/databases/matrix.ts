@@ -12,6 +12,7 @@ import type { HostSite } from '../../host-site.ts';
 import type { Database } from './database.ts';
 import { FURTHER_FAULTS, leaveNyx, SINGLE_FAULTS } from './faults.ts';
 import { DISK_FAULTS, LASTING_FAULTS } from './lasting-faults.ts';
+import type { DatabasePair } from './pair.ts';
 import { REPLACED_DATA_FAULTS } from './replaced-data.ts';
 import { PROTECTIONS, type SiteKind, setUpDatabase } from './set-up.ts';
 import type { Fault } from './trial.ts';
@@ -66,16 +67,19 @@ export function matrixParts(isBrief: boolean): readonly MatrixPart[] {
   return parts.filter(({ faults }) => faults.length > 0);
 }
 
+/** Returns the `check` of a trial. */
+export const checker = (pair: DatabasePair, writer: Writer, title: string) => async (event: string) => {
+  const { acknowledged, lost, pauseMs } = await writer.tally();
+  const pause = `longest pause ${(pauseMs / 1000).toFixed(1)} s at load ${loadavg()[0]?.toFixed(1)}`;
+  const subject = `${title}: ${event}`;
+  process.stdout.write(`${subject}: ${acknowledged} acknowledged, ${lost.length} lost, ${pause}\n`);
+  expect({ lost, fenced: pair.fenced }, subject).toEqual({ lost: [], fenced: [] });
+};
+
 export async function runMatrix(site: HostSite, database: Database, part: MatrixPart, pages: Share): Promise<void> {
   const pair = await setUpDatabase(site, database, part, pages);
   const writer = new Writer(site, database, () => pair.describe());
-  const checkOf = (name: string) => async (event: string) => {
-    const { acknowledged, lost, pauseMs } = await writer.tally();
-    const pause = `longest pause ${(pauseMs / 1000).toFixed(1)} s at load ${loadavg()[0]?.toFixed(1)}`;
-    const subject = `${database.id}, ${part.protection}, ${name}: ${event}`;
-    process.stdout.write(`${subject}: ${acknowledged} acknowledged, ${lost.length} lost, ${pause}\n`);
-    expect({ lost, fenced: pair.fenced }, subject).toEqual({ lost: [], fenced: [] });
-  };
+  const checkOf = (name: string) => checker(pair, writer, `${database.id}, ${part.protection}, ${name}`);
   await checkOf('setup')('no fault');
   for (const name of part.faults)
     await FAULTS[name]?.({ database, pair, writer, check: checkOf(name) }, await pair.untilRedundant());

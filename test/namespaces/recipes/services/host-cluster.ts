@@ -63,6 +63,10 @@ export function startOnSharedDisk(site: HostSite): Promise<Cluster<SystemdHost>>
   return startOnHosts(site, DATA_FILES, `mknod /var/disk b ${createDisk(site.shared)}`);
 }
 
+/** The bundles of this test run save the build of a package. Their launchers name the directory that they were built in. */
+const copyBundles = (): string => `set -e; cd '${inject('installed')}/../..'
+  cp -r usr/lib usr/sbin /usr; cp -r lib/systemd /lib/; sed -i "s#'$PWD'##g" /usr/sbin/nyxd /usr/sbin/nyxctl`;
+
 /**
  * `resources` is appended to the configuration. Each host runs the commands `prepare` before Nyx starts. `protect` runs on
  * the booted hosts, and returns the sections that take the place of the fence devices.
@@ -72,14 +76,12 @@ export async function startOnHosts(
   resources: string,
   prepare: string,
   protect = async () => FENCE_DEVICES,
+  installNyx = copyBundles(),
 ): Promise<Cluster<SystemdHost>> {
-  // The bundles of this test run save the build of a package. Their launchers name the directory that they were built in.
-  const copy = `set -e; cd '${inject('installed')}/../..'
-    cp -r usr/lib usr/sbin /usr; cp -r lib/systemd /lib/; sed -i "s#'$PWD'##g" /usr/sbin/nyxd /usr/sbin/nyxctl`;
   for (const host of site.hosts) host.powerOn();
   for (const host of site.hosts) {
     await host.until(HAS_BOOTED);
-    await host.must(copy);
+    await host.must(installNyx);
   }
   await site.first.must('nyxctl key generate --out /mnt/shared/cluster.key');
   const install = `set -e; systemd-sysusers; ${PREPARE_HOST}
