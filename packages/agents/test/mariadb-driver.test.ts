@@ -336,8 +336,9 @@ describe.runIf(process.getuid?.() === 0 && existsSync('/usr/sbin/mariadbd'))('oc
     await Promise.all([replace(a, 'source'), replace(b, 'copy')]);
     await shell('rm "$0"/data?/nyx-*', directory);
     await Promise.all([a.run('start'), b.run('start')]);
-    await a.until({ unused: { lineage: '0-1', isCopy: false } });
-    await b.until({ unused: { lineage: '0-1', isCopy: true } });
+    const lineage = await a.sql('SELECT @@gtid_binlog_pos');
+    await a.until({ unused: { lineage, isCopy: false } });
+    await b.until({ unused: { lineage, isCopy: true } });
   });
 
   test('a failed rebuild leaves the data, and no temporary server', async () => {

@@ -1,7 +1,7 @@
 /** The look at a MariaDB server, and what its answer means. */
 import { t } from '@nyx/foundation';
 import type { PrimaryFacts, ReplicaFacts, ReplicationFault } from '../database-contract.ts';
-import { formatGtids, type Gtid, newestOf, offsetOf, positionOf } from './gtid.ts';
+import { formatGtids, type Gtid, isUnique, newestOf, offsetOf, positionOf } from './gtid.ts';
 import type { Row } from './mariadb-client.ts';
 
 /** The server has no value for "never". This is about a century. */
@@ -94,7 +94,8 @@ export function replicaFacts(look: Row, notes: ReplicaNotes): ReplicaFacts {
   const { link, fault } = linkOf(look);
   const refusal = link === 'none' ? notes.refusal : null;
   const message = notes.hasChangedData ? changedData() : applyError(look);
-  const lineage = gtids.map(({ domain, server }) => `${domain}-${server}`).join();
+  // Data that an earlier release has promoted lacks Nyx's marks, and either copy may have been restored since.
+  const lineage = formatGtids(gtids.map((gtid) => (isUnique(gtid) ? gtid : { ...gtid, sequence: 0 })));
   return {
     role: 'replica',
     ...commonFacts(look, gtids),
