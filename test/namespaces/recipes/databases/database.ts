@@ -25,6 +25,8 @@ export interface Database {
   readonly stopApplying?: { readonly begin: string; readonly end: string };
   /** Makes a replica apply its writes late, for about 15 s. It returns at once. */
   readonly delayReplica?: string;
+  /** An administrator's statement on the replica that the server logs, but that changes no data. */
+  readonly flush?: string;
   /** Starts a backup of the replica's own server that takes about 15 s. It returns at once. */
   readonly backup: string;
   /** Runs on the primary while the replica is stopped, and discards the log that the replica needs. Only a rebuild helps then. */

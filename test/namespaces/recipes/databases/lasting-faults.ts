@@ -33,7 +33,7 @@ const stoppedApply: Injection = async ({ database: { stopApplying }, pair }, { r
 };
 
 const onReplica =
-  (script: 'delayReplica' | 'backup'): Injection =>
+  (script: 'delayReplica' | 'backup' | 'flush'): Injection =>
   async ({ database, pair }, { replica }) => {
     if (database[script] === undefined) return null;
     await pair.run(replica, database[script]);
@@ -137,6 +137,7 @@ export const LASTING_FAULTS = withEndings({
   'stopped-apply': stoppedApply,
   'lagging-apply': onReplica('delayReplica'),
   'backup-on-replica': onReplica('backup'),
+  'flush-on-replica': onReplica('flush'),
   'frozen-primary': frozen('primary'),
   'frozen-replica': frozen('replica'),
   'unplugged-primary': withoutServiceNetwork('primary'),

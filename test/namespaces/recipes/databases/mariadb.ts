@@ -27,6 +27,7 @@ export const mariadb: Database = {
   grow: (mebibytes) => `mariadb application -e "CREATE TABLE IF NOT EXISTS ballast (n serial, text text);
     INSERT INTO ballast (text) SELECT repeat('x', 1000) FROM seq_1_to_${mebibytes * 900}"`,
   stopApplying: { begin: `mariadb -e 'STOP SLAVE SQL_THREAD'`, end: `mariadb -e 'START SLAVE SQL_THREAD'` },
+  flush: `mariadb -e 'FLUSH PRIVILEGES'`,
   backup: `mariadb -e 'FLUSH TABLES WITH READ LOCK; DO SLEEP(15)' >/dev/null 2>&1 &`,
   delayReplica: `mariadb -e 'LOCK TABLES application.written READ; DO SLEEP(15)' >/dev/null 2>&1 &`,
   erase: 'rm -r /var/lib/mysql; mariadb-install-db --user=mysql --skip-test-db --skip-log-bin',

@@ -90,7 +90,7 @@ export async function connect(session: MariadbSession, settings: MariadbSettings
   if (error !== null) return error;
   await session.ask(
     `SET GLOBAL rpl_semi_sync_master_enabled = OFF, GLOBAL rpl_semi_sync_slave_kill_conn_timeout = 1,
-      GLOBAL slave_net_timeout = 30, GLOBAL gtid_domain_id = ${LOCAL_DOMAIN};
+      GLOBAL slave_net_timeout = 10, GLOBAL gtid_domain_id = ${LOCAL_DOMAIN};
     CHANGE MASTER TO ${source}; SET GLOBAL rpl_semi_sync_slave_enabled = ON; START SLAVE;`,
     signal,
   );
