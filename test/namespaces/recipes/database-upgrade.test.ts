@@ -25,7 +25,8 @@ import {
 import { swapped, type Trial } from './databases/trial.ts';
 import { Writer } from './databases/writer.ts';
 
-const UPGRADE = 'dpkg --install /mnt/shared/newer.deb';
+/** The hosts share a disk, on which the synchronous writes of a package would hold up the commits. */
+const UPGRADE = 'dpkg --force-unsafe-io --install /mnt/shared/newer.deb';
 
 /** Returns the roles that the upgraded site must have. */
 type Upgrade = (trial: Trial & { readonly database: ReleasedDatabase }, roles: Roles) => Promise<Roles>;

@@ -96,7 +96,7 @@ export const ensureDirectory = async (path: string): Promise<boolean> =>
 export const readProcessStrings = async (pid: number, file: 'cmdline' | 'environ'): Promise<readonly string[]> =>
   (await fileCall(`/proc/${pid}/${file}`, (path) => readFile(path, 'utf8')))?.split('\0') ?? [];
 
-interface SmallFile {
+export interface SmallFile {
   readonly text: string | null;
   /** True if no other user can have written the file or linked it to the path. */
   readonly isTrusted?: boolean;
