@@ -85,7 +85,9 @@ export async function untilReplicating(
 
 /** The site's shared directory must have the release's package as `nyx.deb`. */
 export async function setUpRelease(site: HostSite, database: ReleasedDatabase): Promise<DatabasePair> {
-  const install = `set -e; dpkg --force-unsafe-io --install /mnt/shared/nyx.deb\n${EXTEND_RESTART_TIMEOUT}`;
+  // The index of the manual pages takes longer than the package.
+  const install = `set -e; rm -f /var/lib/man-db/auto-update
+    dpkg --force-unsafe-io --install /mnt/shared/nyx.deb\n${EXTEND_RESTART_TIMEOUT}`;
   const cluster = await startOnHosts(site, '', '', undefined, install);
   const pair = new DatabasePair({ site, cluster, database, pages: new Share('recipes'), watchdogs: new Map() });
   onTestFailed(async () => {
