@@ -74,7 +74,9 @@ export function databaseScores({ state, configuration }: ConfiguredState, node: 
   const scores = replicatedDatabases(configuration).map((database) => {
     const { primitive } = database;
     const score = state.lastPromoted[primitive] === node ? '1001' : '1000';
-    return [`master-${primitive}`, copyFlaw(state, database, node) === null ? score : '-INFINITY'];
+    // On an online node, the ban of a flawed copy gives the reason. A prediction may assume that another node returns.
+    const isBarred = !isNodeOnline(state, node) && copyFlaw(state, database, node) !== null;
+    return [`master-${primitive}`, isBarred ? '-INFINITY' : score];
   });
   return Object.fromEntries(scores);
 }
