@@ -8,7 +8,7 @@ const DEADLINE_MS = 600_000;
 
 const namesOf = (selection: MatrixSelection): readonly string[] => selectCells(selection).map(({ name }) => name);
 
-test.each(['failures', 'interruptions', 'sick-hosts', 'procedures'] as const)(
+test.each(['failures', 'interruptions', 'sick-hosts', 'procedures', 'recoveries'] as const)(
   'the parts of the matrix of %s contain each cell once',
   (name) => {
     const all = namesOf({ name, part: 1, parts: 1, cell: null });
@@ -23,4 +23,5 @@ test.each([
   ...selectCells({ name: 'interruptions', part: 1, parts: 1, cell: 'promotable/*/power-loss-1/2-nodes-dc-1' }),
   ...selectCells({ name: 'sick-hosts', part: 1, parts: 1, cell: 'system-disk/active/*/bmc/lasts' }),
   ...selectCells({ name: 'procedures', part: 1, parts: 1, cell: 'rename-volume/bmc/alone' }),
+  ...selectCells({ name: 'recoveries', part: 1, parts: 1, cell: 'written-again/bmc/joins/discard' }),
 ])('$name passes', { timeout: DEADLINE_MS }, ({ run }) => expect(() => run()).not.toThrow());

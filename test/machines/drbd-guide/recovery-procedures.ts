@@ -12,6 +12,7 @@ import {
   enter,
   inline,
   type Procedure,
+  problemsIn,
   putInStandby,
   setSpeed,
 } from './steps.ts';
@@ -119,10 +120,69 @@ async function lastSurvivorLost(active: Guest, idle: Guest): Promise<void> {
   await bootAlone(idle);
   await continueAlone(idle, active);
   await rejoin(active, idle);
-  await checkProblem(idle, /changed the configuration while separated/);
-  // Applying the configuration dismisses the versions that only the old host had.
-  const { document } = (await idle.api<{ document: string }>('configuration')) ?? {};
-  await submitChange(idle, 'configuration', { document }, 'PUT');
+  await dismissDivergence(idle);
+}
+
+/** Applying the configuration dismisses the versions that only the old host had. */
+async function dismissDivergence(guest: Guest): Promise<void> {
+  await checkProblem(guest, /changed the configuration while separated/);
+  const { document } = (await guest.api<{ document: string }>('configuration')) ?? {};
+  await submitChange(guest, 'configuration', { document }, 'PUT');
+}
+
+const NOT_GIVEN_UP = 'written-after-the-choice';
+
+/**
+ * Lets the old host serve again after the other one has given up its writes, and then boots that one. Returns a function that
+ * finds a command in the question of the status.
+ */
+async function holdOldHost(old: Guest, chosen: Guest): Promise<(command: RegExp) => string> {
+  await loseHost(chosen, old);
+  await old.unplug();
+  await bootAlone(chosen);
+  await continueAlone(chosen, old);
+  await chosen.powerOff();
+  await old.plugIn();
+  await checkServes(old, 'the old host has continued by itself');
+  await old.must(`echo ${NOT_GIVEN_UP} >${WRITTEN_ALONE} && sync`);
+  await chosen.plugIn();
+  await checkProblem(chosen, new RegExp(`on ${old.name} stays down`));
+  await checkServes(chosen, 'the chosen host runs the service');
+  report('DRBD is down on the old host', !(await hasDrbdState(old, 'ro:')));
+  const status = await statusOf(chosen);
+  const printed = (command: RegExp): string => command.exec(status ? problemsIn(status) : '')?.[0] ?? 'false';
+  report('the status asks', true, await enter(chosen, 'nyxctl status || true; nyxctl why data'));
+  await enter(old, `grep -qa ${NOT_GIVEN_UP} "$(${printed(/drbdadm sh-ll-dev \w+/)})"`);
+  return printed;
+}
+
+/** DRBD reports a split brain instead of discarding the changes, if the surviving disk was forced while it was `Outdated`. */
+async function awaitResynchronization(discarded: Guest, kept: Guest): Promise<void> {
+  const isApart = () => hasDrbdState(kept, 'cs:StandAlone');
+  await eventually(
+    'DRBD has compared the disks',
+    async () => (await hasDrbdState(kept, 'ds:UpToDate/UpToDate')) || isApart(),
+  );
+  if (await isApart()) await discardChanges(discarded, kept);
+  await dismissDivergence(kept);
+}
+
+async function discardHeld(active: Guest, idle: Guest): Promise<void> {
+  const cleanup = (await holdOldHost(active, idle))(/nyxctl cleanup \w+ --node [\w-]+/);
+  await checkRefused(idle, cleanup, /replaces the writes that only/);
+  await enter(idle, `${cleanup} --yes`);
+  await awaitResynchronization(active, idle);
+  report("the old host's writes are gone", (await idle.run(`test -e ${WRITTEN_ALONE}`)).status === 1);
+}
+
+async function keepHeld(active: Guest, idle: Guest): Promise<void> {
+  const choice = (await holdOldHost(active, idle))(/nyxctl recover --confirm=[\w-]+ --use-local-data=\w+/);
+  await loseHost(idle, active);
+  await enter(active, `${choice} --yes`);
+  await checkServes(active, 'the old host runs the service');
+  await idle.plugIn();
+  await awaitResynchronization(idle, active);
+  await enter(active, `grep ${NOT_GIVEN_UP} ${WRITTEN_ALONE} && rm ${WRITTEN_ALONE}`);
 }
 
 async function inconsistent(active: Guest, idle: Guest): Promise<void> {
@@ -183,6 +243,8 @@ export const RECOVERY_PROCEDURES: Readonly<Record<string, Procedure>> = {
   outdated: { run: outdated, discardsWrites: true },
   blackout: { run: blackout },
   'last-survivor-lost': { run: lastSurvivorLost, discardsWrites: true },
+  'discard-held': { run: discardHeld, discardsWrites: true },
+  'keep-held': { run: keepHeld, discardsWrites: true },
   inconsistent: { run: inconsistent },
   'split-brain': { run: splitBrain },
   'discard-promoted': { run: discardPromoted, discardsWrites: true },

@@ -30,6 +30,7 @@ export const cleanup: Command = {
     'The cluster then tries the failed resources again. Without RESOURCE, clears the failures of all resources.',
     'The resources are probed again. If that finds a copy that was started by hand, the recovery interrupts the service.',
     'If the cleanup could promote a failed replica while its last primary is not running, the command asks for confirmation.',
+    'With a DRBD volume and --node, it also asks before it starts a replica that stays down to protect its writes.',
   ],
   examples: ['nyxctl cleanup res_nginx', 'nyxctl cleanup --node nyx-primary'],
   async run(context, [resource = null], options) {

@@ -93,6 +93,7 @@ import { forgoFallbacks } from './rules/fallbacks.ts';
 import { observerRefusal } from './rules/observing.ts';
 import { findNode } from './state/cluster-state.ts';
 import { operationsInFlight } from './state/instance-queries.ts';
+import { followLoneWrites } from './state/lone-writes.ts';
 import { followStandings } from './state/volume-standing.ts';
 
 /**
@@ -107,7 +108,11 @@ export function applyMessage(context: ApplyContext, body: OrderedBody): void {
   // A node that a live migration may have reached is probed once the source can no longer be sending.
   probeAfterSenders(context, senders);
   followRemoval(context);
-  if (context.configuration) followStandings({ state: context.state, configuration: context.configuration });
+  if (context.configuration) {
+    const cluster = { state: context.state, configuration: context.configuration };
+    followStandings(cluster);
+    followLoneWrites(cluster);
+  }
   followRestarts(context);
   recordDueAlerts(context);
 }

@@ -14,6 +14,7 @@ import {
   nodeRecord,
   type Presence,
 } from './apply/nodes/presence.ts';
+import { noteReturningWriter } from './apply/nodes/returning-writers.ts';
 import { carryOverUnknownAccess, sendAccessEvent } from './apply/nodes/unfencing.ts';
 import { isMember, isOnline } from './machines/node-machine.ts';
 import { mergeRevocations } from './merge-revocations.ts';
@@ -75,6 +76,7 @@ export function enterPartition(context: ApplyContext, entry: PartitionEntry): vo
   if (!agreement.live) logClusterRestart(context, entry);
   forgetReplacedHosts(context, summaries);
   noteHosts(context, entry);
+  for (const each of summaries) if (agreement.behind.includes(each.name)) noteReturningWriter(state, source, each);
   // This peer may have run the cluster while the source's host was down. Although it is a member now, treat its
   // resources as unknown until it has caught up and been probed.
   for (const node of state.nodes)

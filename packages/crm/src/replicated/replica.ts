@@ -34,6 +34,7 @@ import { requiredFeatureLevel } from './apply/feature-level.ts';
 import { probeAfterSenders, sendersIn } from './apply/instances/migrations.ts';
 import { nameOfId } from './apply/names.ts';
 import { isAlone, type Presence } from './apply/nodes/presence.ts';
+import { summarizeLoneWrites } from './apply/nodes/returning-writers.ts';
 import { applyMessage, isAdmitted } from './apply-message.ts';
 import { becomePrimary, enterPartition } from './enter-partition.ts';
 import { Integrity } from './integrity.ts';
@@ -309,6 +310,7 @@ export class Replica {
       bootstrap: state.committed.bootstrap,
       lineage: state.committed.lineage,
       ...summarizeAccess(state),
+      ...summarizeLoneWrites(state, configuration, name),
       file: { ...file, digest, document: null },
       shared: { ...shared },
       nodes: this.roster,

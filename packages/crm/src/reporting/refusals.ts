@@ -431,6 +431,11 @@ const REFUSALS = {
         ? t`First let the node with the newest data become the primary. Only if that data is lost for good, repeat the command with --yes.`
         : t`First let ${lastPrimary} become the primary again; \`nyxctl status\` shows how. Only if its data is lost for good, repeat the command with --yes.`,
   }),
+  'held-replica': ({ resource, node, holder }: With<'resource' | 'node' | 'holder'>) => ({
+    code: 'NYX_CLUSTER_STALE_REPLICA',
+    message: t`this cleanup connects the replica of ${resource} on ${node}, and the data of ${holder} then replaces the writes that only ${node} has`,
+    remedy: t`If you need those writes, first back up the disk on ${node}; \`nyxctl status\` shows how. Then repeat the command with --yes.`,
+  }),
 
   // Fencing and failover tests
   'fencing-unconfirmed': ({ name, confirm }: With<'name' | 'confirm'>) => ({

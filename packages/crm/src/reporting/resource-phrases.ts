@@ -88,6 +88,8 @@ export const RESOURCE_PHRASES = {
   // Replicated disks
   'replica-unfit': ({ resource, node, disk }: With<'resource' | 'node'> & { disk: keyof typeof DISK_FLAWS }) =>
     DISK_FLAWS[disk](resource, node),
+  'replica-held': ({ resource, node, holder }: With<'resource' | 'node' | 'holder'>) =>
+    t`the replica of ${resource} on ${node} stays down, because it may have writes that ${holder} lacks, and a connection would erase them`,
   'io-suspended': ({ resource, node, lost }: With<'resource' | 'node'> & { lost: string | null }) =>
     lost
       ? t`I/O on ${resource} is suspended on ${node} until ${lost} is fenced`

@@ -5,9 +5,11 @@ import type { ReplicaStatus, Warning } from '@nyx/contract';
 import { type DetailedWarning, nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
 import { inSteps, listedInFull, t } from '@nyx/foundation';
 import { isOnline } from '../replicated/machines/node-machine.ts';
+import { replicasKeptDown } from '../replicated/rules/held-replicas.ts';
 import { stateOf } from '../replicated/state/instance-queries.ts';
 import { claimantOf } from '../replicated/state/overrides.ts';
 import { isInSync, nodeAheadOf } from '../replicated/state/volume-standing.ts';
+import { phraseText } from '../reporting/phrases.ts';
 import { warning } from '../reporting/warning.ts';
 import type { StatusInput } from './view-input.ts';
 
@@ -41,6 +43,9 @@ const replicasOf = ({ state }: StatusInput, disk: ReplicatedDisk): ReplicaStatus
 const disksOf = ({ configuration, isCurrent }: StatusInput): readonly ReplicatedDisk[] =>
   configuration === null || !isCurrent ? [] : replicatedDisks(configuration);
 
+const keptDownIn = ({ state, configuration }: StatusInput) =>
+  configuration ? replicasKeptDown({ state, configuration }) : [];
+
 export const replicaStatuses = (input: StatusInput): ReplicaStatus[] =>
   disksOf(input).flatMap((disk) => replicasOf(input, disk));
 
@@ -48,6 +53,7 @@ export const replicaWarnings = (input: StatusInput): DetailedWarning[] =>
   disksOf(input).flatMap((disk) => {
     const copies = replicasOf(input, disk);
     return [
+      ...heldWarnings(input, disk),
       ...splitBrainWarnings(input, disk, copies),
       ...differenceWarnings(disk, copies),
       ...copies.flatMap((copy) => lostDiskWarnings(disk, copy, copies)),
@@ -59,9 +65,14 @@ const hasNoDisk = ({ disk }: ReplicaStatus): boolean => disk === 'Diskless' || d
 /** A replica also has no disk while DRBD starts or stops, but is then `StandAlone`. */
 const hasFailedDisk = (copy: ReplicaStatus): boolean => hasNoDisk(copy) && copy.connection !== 'StandAlone';
 
-/** A starting replica passes through states without a disk or a connection. Returns `null` if none is being probed or started. */
+/**
+ * Says what the start of a replica waits for, or returns `null` if none is held, probed or being started. A starting replica passes
+ * through states without a disk or a connection.
+ */
 export function replicaStartAdvice(input: StatusInput, resources: readonly string[]): string | null {
   const { state } = input;
+  const held = keptDownIn(input).find(({ disk }) => resources.includes(disk.resource));
+  if (held) return t`First choose which disk to keep. Until then, do not start DRBD on ${held.node}.`;
   if (state.settled) return null;
   const disks = disksOf(input).filter(({ resource }) => resources.includes(resource));
   const starting = state.nodes.filter(isOnline).find(({ name: node, replicas }) =>
@@ -105,6 +116,23 @@ export function redundancyAdvice(copies: readonly ReplicaStatus[]): Pick<Problem
         : t`Reconnect the other replica, and wait until it has synchronized.`,
     ),
   };
+}
+
+/** Asks which of two disks to keep after a forced recovery. Either answer loses writes, so neither is the action of a step. */
+function heldWarnings(input: StatusInput, { resource, name }: ReplicatedDisk): Warning[] {
+  return keptDownIn(input)
+    .filter(({ disk }) => disk.name === name)
+    .map(({ node, holder }) =>
+      warning(
+        'NYX_CLUSTER_DATA_PARTED',
+        phraseText('replica-held', { resource, node, holder }),
+        inSteps([
+          t`Both nodes have written alone, and you must give up the writes of one. Back up the data of both first. To find the disk of ${node}, run: [[${node}# drbdadm sh-ll-dev ${name}]]`,
+          t`To keep the data of ${holder}, and discard the writes of ${node}, run: [[nyxctl cleanup ${resource} --node ${node}]]`,
+          t`To keep the data of ${node} instead, power ${holder} off, which interrupts the service. Then run: [[${node}# nyxctl recover --confirm=${holder} --use-local-data=${resource}]]`,
+        ]),
+      ),
+    );
 }
 
 /**

@@ -151,8 +151,10 @@ export const CLUSTER_ERRORS = {
     remedy: 'Bring another node back first, or repeat the command with --yes if the service may stop.',
   },
   NYX_CLUSTER_STALE_REPLICA: {
-    meaning: 'The cleanup could promote a replica that has missed writes, because its clone has no running primary.',
-    remedy: 'Start the last primary first. Only if its data is lost for good, repeat the command with --yes.',
+    meaning:
+      'The cleanup could promote a replica that has missed writes, because its clone has no running primary. Or it would connect a DRBD replica that has writes which its peer lacks.',
+    remedy:
+      'Start the last primary first, or back up the DRBD disk. Only if you can give up those writes, repeat the command with --yes.',
   },
   NYX_CLUSTER_ACKNOWLEDGMENT_REFUSED: {
     meaning: 'The problem has ended or cannot be acknowledged, or the reason is missing.',

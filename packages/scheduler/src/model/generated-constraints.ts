@@ -15,6 +15,10 @@ export const GENERATED = {
     id: `clients reach ${resource} on ${node}`,
     origin: { code: 'clients-reach', resource, node },
   }),
+  heldReplica: (resource: string, text: string): Identity => ({
+    id: `held replica of ${resource}`,
+    origin: { code: 'stated', text },
+  }),
   unusableReplica: (resource: string, text: string): Identity => ({
     id: `unusable replica of ${resource}`,
     origin: { code: 'stated', text },

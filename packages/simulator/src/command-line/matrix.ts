@@ -7,11 +7,13 @@ import type { Cell } from '../managed/matrix/cell.ts';
 import { failureCells } from '../managed/matrix/failures.ts';
 import { interruptionCells } from '../managed/matrix/interruptions.ts';
 import { procedureCells } from '../managed/matrix/procedures.ts';
+import { recoveryCells } from '../managed/matrix/recoveries.ts';
 import { sickHostCells } from '../managed/matrix/sick-hosts.ts';
 import type { CommandOptions, MatrixSelection } from './options.ts';
 
 const MAIN = fileURLToPath(new URL('../main.ts', import.meta.url));
 const MATRICES = {
+  recoveries: recoveryCells,
   failures: failureCells,
   interruptions: interruptionCells,
   'sick-hosts': sickHostCells,

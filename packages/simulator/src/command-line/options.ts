@@ -3,7 +3,7 @@ import { parseArgs } from 'node:util';
 import { errorMessage } from '@nyx/foundation';
 import { RINGS, RINGS_BY_TRANSPORT, type WorldKind } from './worlds.ts';
 
-const MATRIX_NAMES = ['failures', 'interruptions', 'sick-hosts', 'procedures'] as const;
+const MATRIX_NAMES = ['failures', 'interruptions', 'sick-hosts', 'procedures', 'recoveries'] as const;
 
 /** The cells of a matrix to run. */
 export interface MatrixSelection {
@@ -53,7 +53,8 @@ export async function usage(): Promise<string> {
   --matrix NAME    failures: every agent failure with every on-fail policy;
                    interruptions: every command and node fault during every operation;
                    sick-hosts: bad disks and failing launches with every further fault;
-                   procedures: every documented procedure with a fault in each phase
+                   procedures: every documented procedure with a fault in each phase;
+                   recoveries: a host with unreplicated writes returns after a forced recovery
   --part K/N       Run only part K of N of the matrix
   --cell NAME      Run one cell and print its trace, or all cells that match a pattern such as 'clone/*/hangs'
   --seeds N        Run N seeds (default: 100; with --systematic: all)

@@ -11,6 +11,7 @@ import { phraseText } from '../../reporting/phrases.ts';
 import { type Refusal, refusalFor } from '../../reporting/refusals.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { EARLIER_ATTRIBUTES_LEVEL, hasEarlierAttributes } from '../state/earlier-attributes.ts';
+import { LONE_WRITES_LEVEL } from '../state/lone-writes.ts';
 import type { Environment } from './context.ts';
 
 /** The highest feature level that this release supports. */
@@ -72,6 +73,9 @@ export function requiredFeatureLevel(state: ClusterState, environment: Environme
   const readings = [...documents, ...(state.removal?.parts ?? [])].map(({ document }) =>
     environment.readDocument(document, phraseText('current-document')),
   );
-  const ofRecords = hasEarlierAttributes(state) ? EARLIER_ATTRIBUTES_LEVEL : 1;
-  return Math.max(ofRecords, ...readings.flatMap((reading) => (reading.ok ? [reading.featureLevel] : [])));
+  const ofRecords = [
+    hasEarlierAttributes(state) ? EARLIER_ATTRIBUTES_LEVEL : 1,
+    state.loneWrites ? LONE_WRITES_LEVEL : 1,
+  ];
+  return Math.max(...ofRecords, ...readings.flatMap((reading) => (reading.ok ? [reading.featureLevel] : [])));
 }

@@ -195,6 +195,8 @@ export const Summary = Type.Object({
   hasFault: Type.Boolean(),
   /** Present if the arbitration terms name a witness; see `state/witness-terms.ts`. */
   witness: Type.Optional(Type.Object({ hasCastingVote: Type.Boolean() })),
+  /** The DRBD resources on which it may have acknowledged writes alone, and the boot in which it last took part. */
+  wroteAlone: Type.Optional(Type.Object({ volumes: Type.Array(Text), boot: Text })),
   /** The highest generation of the witness's record that its replica knows. */
   generation: Count,
 });

@@ -19,8 +19,9 @@ import type {
   ResourceSet,
 } from '@nyx/scheduler';
 import { GENERATED, INFINITY } from '@nyx/scheduler/replay';
-import { renderPhrase } from '../../reporting/phrases.ts';
+import { phraseText, renderPhrase } from '../../reporting/phrases.ts';
 import { isDiscoveryDisabled } from '../rules/discovery.ts';
+import { replicasKeptDown } from '../rules/held-replicas.ts';
 import { isOwner } from '../rules/ownership.ts';
 import { unpromotableVolumes } from '../rules/unpromotable-volumes.ts';
 import { bansIn, isAvoidedForClients } from '../state/agent-attributes.ts';
@@ -79,11 +80,18 @@ function locations(state: ClusterState, configuration: ClusterConfiguration): re
     node,
     score: -INFINITY,
   }));
+  const held = replicasKeptDown({ state, configuration }).map(({ disk: { resource }, node, holder }) => ({
+    ...GENERATED.heldReplica(resource, phraseText('replica-held', { resource, node, holder })),
+    resource,
+    node,
+    score: -INFINITY,
+  }));
   return [
     ...configuredConstraints(configuration).locations,
     ...moves,
     ...bans,
     ...unfit,
+    ...held,
     ...launchBans(state, configuration),
     ...promotionRestrictions(state),
     ...reachable(state, configuration),

@@ -234,6 +234,16 @@ export const RestartRequest = ReadonlyFields({
 });
 export type RestartRequest = Static<typeof RestartRequest>;
 
+/** A DRBD disk with writes that a forced recovery has passed over. See `lone-writes.ts`. */
+const LoneWrites = ReadonlyFields({
+  /** The DRBD resource name. */
+  volume: Text,
+  node: Text,
+  /** Present if an operator has given the writes up. That covers only this boot of the node, the last that the cluster knew. */
+  givenUpBoot: Type.Optional(Text),
+});
+export type LoneWrites = Static<typeof LoneWrites>;
+
 /** A diverged configuration history that was detected and saved. */
 const DivergenceRecord = Informational(ReadonlyFields({ node: Text, versions: Phrase, file: Text }));
 
@@ -332,6 +342,8 @@ export const ClusterState = Type.Object({
   lastNode: Table(Text),
   /** Where each promotable resource was last promoted. */
   lastPromoted: Table(Text),
+  /** Absent if there are none. */
+  loneWrites: Type.Optional(ReadonlyList(LoneWrites)),
   devices: Table(DeviceRecord),
   agents: Described.properties.agents,
   settled: Flag,

@@ -69,7 +69,7 @@ export function isVolumeManaged(
   return placed !== undefined && unmanagedBy(state, configuration, placed, node) === null;
 }
 
-const standingOf = ({ standings }: NodeRecord, name: string): Standing | null =>
+export const standingOf = ({ standings }: NodeRecord, name: string): Standing | null =>
   standings.find((each) => each.name === name)?.standing ?? null;
 
 const copyOn = ({ replicas }: NodeRecord, name: string) => replicas.find((each) => each.name === name);
@@ -122,6 +122,11 @@ function standingNow(cluster: ConfiguredState, node: NodeRecord, disk: Replicate
   );
   const isScored = byReport !== null && scoreName(disk) in plannedValues(state.agentAttributes, 'transient', node.name);
   return mayMissWrites || isScored || !isOnline(node) ? byReport : standing;
+}
+
+/** Records that the node's disk is ahead, by other evidence than its report. */
+export function markAhead(node: NodeRecord, name: string): void {
+  node.standings = [...node.standings.filter((each) => each.name !== name), { name, standing: 'ahead' }];
 }
 
 /** Forgets that the node's disks are current, because this state may have missed a promotion or a change of a disk. */

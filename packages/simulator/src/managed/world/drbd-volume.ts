@@ -5,6 +5,8 @@
  * A primary without its peer is frozen, and a promotion without the peer waits, until the claim is acknowledged. The
  * handler and `drbdsetup` are processes, so a host that cannot launch any neither claims nor releases.
  * A connected secondary that stops marks its own disk as outdated, and its primary continues without a freeze.
+ *
+ * If both disks have been written alone, they connect only while one is promoted, and that erases the writes of the other.
  */
 import { replicatedDisks } from '@nyx/config';
 import { findAttribute, type OperationInFlight, reviewClaim } from '@nyx/crm/core';
@@ -17,6 +19,7 @@ import type { ManagedHost } from './managed-host.ts';
 import type { ManagerProcess } from './manager-process.ts';
 import { thingOf } from './things.ts';
 
+const ERASES_ONLY_WITH_CONSENT = 'DRBD erases only the acknowledged writes that an operator has given up';
 const MOUNT = 'disk';
 const REVIEW_MS = 1000;
 const RESYNC_MS = 2000;
@@ -44,11 +47,18 @@ export class DrbdVolume implements ManagedChecker {
   readonly property = 'stale data is never promoted';
   evaluations = 0;
   isLinkBroken = false;
+  /** If true, an operator's `recover` or `use-local-data` can let a second host write alone. */
+  mayBeForced = false;
   readonly #cluster: ManagedCluster;
   readonly #replicas: Map<ManagedHost, Replica>;
   readonly #terms: VolumeTerms;
   /** The host that has written alone, until its peer has resynchronized. */
   #ahead: ManagedHost | null = null;
+  /** The host that wrote alone before `#ahead` did, and still has those writes. */
+  #passedOver: ManagedHost | null = null;
+  /** The hosts whose lone writes an operator has given up, until they write again. */
+  readonly #givenUp = new Set<ManagedHost>();
+  #isForced = false;
   /** The host whose metadata says that its disk is outdated. */
   #outdated: ManagedHost | null = null;
   #connectedMs: number | null = null;
@@ -73,7 +83,17 @@ export class DrbdVolume implements ManagedChecker {
   }
 
   get #isConnected(): boolean {
+    if (this.#passedOver !== null && this.#secondaries.length !== 1) return false;
     return this.#isLinkUp && [...this.#replicas.values()].every(({ disk }) => disk !== null);
+  }
+
+  get #secondaries(): readonly ManagedHost[] {
+    return [...this.#replicas.keys()].filter(({ agents }) => !agents?.promoted.has(DATA));
+  }
+
+  /** The host whose acknowledged writes a connection would erase, although no operator has given them up. */
+  get hostAtStake(): ManagedHost | undefined {
+    return this.#passedOver && !this.#givenUp.has(this.#passedOver) ? this.#passedOver : undefined;
   }
 
   #peerOf(host: ManagedHost): ManagedHost | undefined {
@@ -145,7 +165,8 @@ export class DrbdVolume implements ManagedChecker {
       this.#outdated = host;
       this.#ahead = peer;
     }
-    replica.disk = isActive ? (this.#outdated === host ? 'Outdated' : 'Consistent') : null;
+    const attached = this.#outdated === host ? 'Outdated' : this.#passedOver === host ? 'UpToDate' : 'Consistent';
+    replica.disk = isActive ? attached : null;
     this.#updateDisks();
   }
 
@@ -158,15 +179,44 @@ export class DrbdVolume implements ManagedChecker {
   }
 
   onAnswer(request: OperatorRequest): void {
-    if (request.command.type !== 'claim-promotion' || refusalOf(request) !== null) return;
+    if (refusalOf(request) !== null) return;
+    const { command } = request;
     const host = this.#cluster.host(request.host);
-    if (request.command.node !== host.name || !this.#needsClaim(host)) return;
+    if (this.mayBeForced) this.#noteConsent(host, command);
+    if (command.type !== 'claim-promotion' || command.node !== host.name || !this.#needsClaim(host)) return;
     this.evaluations++;
-    if (this.#ahead !== null)
+    if (this.#ahead !== null && !this.#isForced)
       throw new Violation(this.property, `${host.name} may write alone, but ${this.#ahead.name} has done so`);
+    this.#writeAlone(host);
+  }
+
+  #noteConsent(host: ManagedHost, command: OperatorRequest['command']): void {
+    if (command.type === 'recover') this.#isForced = true;
+    if (command.type === 'cleanup' && command.acceptDataLoss && command.resource === DATA && command.node !== null)
+      this.#givenUp.add(this.#cluster.host(command.node));
+    if (command.type !== 'use-local-data') return;
+    for (const name of command.confirm) this.#givenUp.add(this.#cluster.host(name));
+    this.#outdated = null;
+    this.#writeAlone(host);
+  }
+
+  #writeAlone(host: ManagedHost): void {
     this.#cluster.say(`DRBD writes alone on ${host.name}`);
+    if (this.#ahead !== host) this.#passedOver = this.#ahead;
     this.#ahead = host;
+    this.#givenUp.delete(host);
     this.#updateDisks();
+  }
+
+  /** Does what `after-sb-1pri discard-secondary` does. */
+  #resolveSplitBrain(): void {
+    const [secondary] = this.#secondaries;
+    if (!secondary || this.#passedOver === null || !this.#isConnected) return;
+    this.evaluations++;
+    if (!this.#givenUp.has(secondary))
+      throw new Violation(ERASES_ONLY_WITH_CONSENT, `DRBD connects, and erases the writes of ${secondary.name}`);
+    this.#ahead = this.#peerOf(secondary) ?? null;
+    this.#passedOver = null;
   }
 
   onLook(): void {
@@ -184,6 +234,7 @@ export class DrbdVolume implements ManagedChecker {
 
   #updateDisks(): void {
     const { nowMs } = this.#cluster.queue;
+    this.#resolveSplitBrain();
     this.#connectedMs = this.#isConnected ? (this.#connectedMs ?? nowMs) : null;
     if (this.#connectedMs !== null && nowMs - this.#connectedMs >= RESYNC_MS) this.#ahead = null;
     if (this.#ahead === null) this.#outdated = null;

@@ -6,7 +6,14 @@
  * member's error.
  */
 
-import { type ClusterConfiguration, changedNodeIds, keepsLinks, localDifferences, setsRingPort } from '@nyx/config';
+import {
+  type ClusterConfiguration,
+  changedNodeIds,
+  keepsLinks,
+  localDifferences,
+  replicatedDisks,
+  setsRingPort,
+} from '@nyx/config';
 import type { Requester } from '@nyx/contract';
 import { attributed, type CommandSummary } from '../../../reporting/command-events.ts';
 import { phraseText } from '../../../reporting/phrases.ts';
@@ -52,6 +59,7 @@ import { endStoppedMonitors } from '../instances/observer-monitors.ts';
 import { passOnRecords } from '../instances/retirement.ts';
 import { unknownNode } from '../names.ts';
 import { configureArbitration } from '../nodes/arbitration.ts';
+import { giveUpLoneWrites } from '../nodes/returning-writers.ts';
 import { inheritAccess } from '../nodes/unfencing.ts';
 import { lastNodeRefusal } from './last-node.ts';
 import { localDataRefusal } from './local-data.ts';
@@ -181,7 +189,11 @@ export function applyLocalData(context: ApplyContext, message: CommandMessage<Co
   applyChange(context, message, draftLocalData);
   const { primary, proposals } = context.state;
   const isProposed = proposals.some(({ commandId }) => commandId === message.commandId);
-  if (!isProposed || !context.configuration?.quorum.twoNode) return;
+  if (!isProposed || !context.configuration) return;
+  const { resources, confirm } = message.command;
+  for (const { resource, name } of replicatedDisks(context.configuration))
+    if (resources.includes(resource)) giveUpLoneWrites(context.state, name, confirm);
+  if (!context.configuration.quorum.twoNode) return;
   const lastDataChoiceMs = Math.max(primary.component.lastDataChoiceMs + 1, Math.floor(context.writer.epochMs));
   primary.component = { ...primary.component, lastDataChoiceMs };
 }

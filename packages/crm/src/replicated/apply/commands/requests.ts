@@ -24,6 +24,7 @@ import {
   versionOf,
 } from '../../state/cluster-state.ts';
 import { cleanUpInstances } from '../../state/failures.ts';
+import { forgetLoneWrites, heldReplicas } from '../../state/lone-writes.ts';
 import type { WallClock } from '../../state/writer.ts';
 import {
   type ApplyContext,
@@ -134,6 +135,11 @@ export function decideCleanup(
   if (node !== null && !known.includes(node)) return unknownNode(node, known);
   const stale = releasedByCleanup(configuration, staleReplicas({ state, configuration }), { resource, node });
   if (stale && !acceptDataLoss) return refusalFor('stale-replica', stale);
+  // Only a cleanup that names both the volume and the node gives up the writes of a held replica.
+  const held = heldReplicas({ state, configuration }).find(
+    (each) => each.node === node && (resource === each.disk.resource || resource === each.disk.primitive),
+  );
+  if (held && !acceptDataLoss) return refusalFor('held-replica', { ...held, resource: held.disk.resource });
   return {
     summary: { code: 'failures-cleared', parameters: { resource, node } },
     ...(resource === null ? {} : { resource }),
@@ -141,6 +147,7 @@ export function decideCleanup(
     durable: true,
     then() {
       if (resource === null && !skipsFenceDevices) trustDevicesAgain(state, configuration);
+      if (held) forgetLoneWrites(state, (each) => each.node === node && each.volume === held.disk.name);
       const names = primitives.flatMap((placed) => namesInState(configuration, placed));
       for (const name of node === null ? known : [node]) {
         cleanUpInstances(

@@ -13,8 +13,9 @@ import { isUnderFencingOrder } from '../../state/fencing-operation.ts';
 import { unfitReason } from '../../state/fitness.ts';
 import { clearFailures, findInstance, instancesOn } from '../../state/instance.ts';
 import { instanceHistory } from '../../state/instance-queries.ts';
+import { forgetLoneWrites } from '../../state/lone-writes.ts';
 import { retireKeys } from '../../state/retired-keys.ts';
-import { hasLostDisk, noteStandings } from '../../state/volume-standing.ts';
+import { hasLostDisk, isInSync, noteStandings } from '../../state/volume-standing.ts';
 import type { ApplyContext } from '../context.ts';
 import { announceConditions, applyAbsence } from './presence.ts';
 
@@ -116,6 +117,8 @@ function applyVolumeStates(
   const before = node.replicas;
   node.replicas = copies;
   noteStandings(node);
+  const synchronized = copies.filter((copy) => isInSync(copy) && copy.peerDisk === 'UpToDate');
+  forgetLoneWrites(state, (each) => each.node === sender && synchronized.some(({ name }) => name === each.volume));
   for (const copy of copies) {
     const known = before.find(({ name }) => name === copy.name);
     const code = known === undefined ? null : replicaEventCode(known, copy);
