@@ -6,7 +6,7 @@
 import type { ConstraintRole } from '../model/constraint.ts';
 import { INFINITY } from '../model/score.ts';
 import type { Named } from './names.ts';
-import { lastNeeded, stageOf, type Waits, waitsOf } from './needed-members.ts';
+import { lastNeeded, stageOf, type Waits } from './needed-members.ts';
 import type { ColocatedPair, OrderedPair } from './pairs.ts';
 
 /** Draws a dependent to the nodes of a primary, or keeps it off them. */
@@ -32,8 +32,8 @@ export interface Affinity {
 export function affinitiesOf(
   colocations: readonly ColocatedPair[],
   orders: readonly OrderedPair[],
+  waits: Waits,
 ): readonly Affinity[] {
-  const waits = waitsOf(colocations, orders);
   const all = [...colocations.flatMap((each) => configured(each, waits)), ...orders.flatMap(interleaved)];
   return all.filter(({ dependent, primary }) => dependent.top !== primary.top);
 }

@@ -7,6 +7,7 @@ import { type Affinity, affinitiesOf } from './affinities.ts';
 import type { CompiledModel } from './compile.ts';
 import { compileLocations, type LocationsByNode, type Nodes } from './locations.ts';
 import { resolveNames } from './names.ts';
+import { type Waits, waitsOf } from './needed-members.ts';
 import { resolveColocation, resolveOrder } from './pairs.ts';
 import { type Relations, relationsOf } from './relations.ts';
 import type { Slot } from './slot.ts';
@@ -16,6 +17,8 @@ export interface CompiledConstraints {
   readonly locations: ReadonlyMap<string, LocationsByNode>;
   /** What draws the resources together, or apart. */
   readonly affinities: readonly Affinity[];
+  /** What the top-level resources cannot run without. */
+  readonly waits: Waits;
   /** What the slots need from each other, apart from the order within a group. */
   readonly relations: Relations;
 }
@@ -34,9 +37,11 @@ export function compileConstraints<Cluster extends Observed>(
   const names = resolveNames(resources, slots);
   const colocations = model.constraints.colocations.flatMap((each) => resolveColocation(each, names));
   const orders = model.constraints.orders.flatMap((each) => resolveOrder(each, names));
+  const waits = waitsOf(colocations, orders);
   const constraints = {
+    waits,
     locations: compileLocations(model, slots, observation.nodes),
-    affinities: affinitiesOf(colocations, orders),
+    affinities: affinitiesOf(colocations, orders, waits),
     relations: relationsOf(colocations, orders, ({ id }) => observation.slots.get(id)?.control === 'managed'),
   };
   return { ...cluster, constraints };

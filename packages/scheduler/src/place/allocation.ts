@@ -77,7 +77,7 @@ export class Allocation {
   }
 
   loadOn(node: PlacementNode): Load {
-    return obtain(this.#loads, node, () => ({
+    return this.#loads.getOrInsertComputed(node, () => ({
       placed: new Usage(),
       waiting: new Usage(),
       waitingByPriority: new Map(),
@@ -99,7 +99,7 @@ export class Allocation {
     const position = this.positionOf(unit);
     const node = position === 'waiting' ? unit.currentNode : position?.node;
     const mark = (where: PlacementNode): void => {
-      const byNode = obtain(this.#present, placeable, () => []);
+      const byNode = this.#present.getOrInsertComputed(placeable, () => []);
       if (sign === 1) byNode[where.index] = (byNode[where.index] ?? new Set<Unit>()).add(unit);
       else byNode[where.index]?.delete(unit);
     };
@@ -107,6 +107,7 @@ export class Allocation {
     if (!node || position === null) return;
     mark(node);
     if (placeable.promotes) return;
+    const { ranks, yielding } = this.#decisionOrder;
     const { placed, waiting, waitingByPriority } = this.loadOn(node);
     for (const [index, { isFixed, activeOn, utilization }] of unit.members.entries()) {
       if (isFixed) continue;
@@ -114,17 +115,10 @@ export class Allocation {
         if (index < position.running) placed.add(utilization, sign);
       } else if (activeOn.includes(node)) {
         waiting.add(utilization, sign);
-        const priority = this.#decisionOrder.ranks.get(placeable)?.priority ?? 0;
-        obtain(waitingByPriority, priority, () => new Usage()).add(utilization, sign);
+        const priority = ranks.get(placeable)?.priority ?? 0;
+        if (!yielding.has(placeable))
+          waitingByPriority.getOrInsertComputed(priority, () => new Usage()).add(utilization, sign);
       }
     }
   }
-}
-
-function obtain<Key, Value>(map: Map<Key, Value>, key: Key, create: () => Value): Value {
-  const known = map.get(key);
-  if (known !== undefined) return known;
-  const value = create();
-  map.set(key, value);
-  return value;
 }

@@ -9,6 +9,8 @@ export interface DecisionOrder {
   readonly placeables: readonly Placeable[];
   readonly ranks: ReadonlyMap<Placeable, Rank>;
   readonly links: Links;
+  /** The placeables that keep no capacity while they wait for their decision. */
+  readonly yielding: ReadonlySet<Placeable>;
 }
 
 export interface Rank {
@@ -36,8 +38,12 @@ function stickinessOf({ units: [unit] }: Placeable): number {
 }
 
 /** `placeables` are in configuration order, which decides last. */
-export function decisionOrderOf(placeables: readonly Placeable[], written: readonly Link[]): DecisionOrder {
-  const links = new Links(written);
+export function decisionOrderOf(
+  placeables: readonly Placeable[],
+  written: readonly Link[],
+  yields: readonly Link[],
+): DecisionOrder {
+  const links = new Links([...written, ...yields]);
   const byUrgency = placeables
     .map((each) => ({ each, priority: ownPriority(each), stays: Number(canStay(each)), sticks: stickinessOf(each) }))
     .sort((left, right) => right.priority - left.priority || right.stays - left.stays || right.sticks - left.sticks)
@@ -73,7 +79,8 @@ export function decisionOrderOf(placeables: readonly Placeable[], written: reado
       },
     ]),
   );
-  return { placeables: order, ranks, links: new Links(written.flatMap((link) => pointingBack(link, ranks))) };
+  const yielding = new Set(yields.map(({ dependent }) => dependent));
+  return { placeables: order, ranks, yielding, links: new Links(written.flatMap((link) => pointingBack(link, ranks))) };
 }
 
 function servicesOf(placeables: readonly Placeable[], links: Links): ReadonlyMap<Placeable, ReadonlySet<Placeable>> {

@@ -23,16 +23,14 @@ export function linksBetween(placeables: readonly Placeable[], affinities: reado
 function instanceLink(dependent: Placeable): Link | [] {
   if (!dependent.promotes) return [];
   const primary = dependent.promotes.clone;
-  const member = primary.parts.length - 1;
-  const mandatory = {
-    score: INFINITY,
-    attribute: null,
-    hasInfluence: true,
-    isForStartOnly: false,
-    isUnpromoted: false,
-  };
-  return { kind: 'instance', source: primary.id, dependent, primary, member, ...mandatory };
+  return { ...PLAIN, kind: 'instance', source: primary.id, dependent, primary, member: primary.parts.length - 1 };
 }
+
+const PLAIN = { score: INFINITY, attribute: null, hasInfluence: true, isForStartOnly: false, isUnpromoted: false };
+
+/** Returns a link that only makes the dependent yield to the primary in the order of decisions, and for capacity. */
+export const yieldingLink = (dependent: Placeable, primary: Placeable): Link =>
+  ({ ...PLAIN, kind: 'colocation', source: primary.id, dependent, primary, member: 0, score: 0 }) as const;
 
 export const isMandatory = ({ score }: Link): boolean => Math.abs(score) >= INFINITY;
 

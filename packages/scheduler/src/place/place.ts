@@ -4,16 +4,17 @@
  * Whether a start can happen yet is a matter of the sequence. So is quorum, except that a frozen partition keeps its promotions.
  */
 
+import { strandedAmong } from '../compile/needed-members.ts';
 import type { ConstrainedCluster } from '../observe/observe.ts';
 import { Allocation, type Position } from './allocation.ts';
 import { type Choice, choiceOf } from './candidates.ts';
 import { Decider } from './decide.ts';
 import { decisionOrderOf } from './decision-order.ts';
 import { brokenLinks, type Context, fitOn } from './fit.ts';
-import { linksBetween } from './links.ts';
+import { linksBetween, yieldingLink } from './links.ts';
 import { nodesOf } from './nodes.ts';
 import type { OptionalMove } from './optional-moves.ts';
-import type { Placeable, Unit } from './placeable.ts';
+import type { Link, Placeable, Unit } from './placeable.ts';
 import type { ExplainedTarget } from './placement.ts';
 import { promotedRole } from './promoted-role.ts';
 import { resourcePlaceables } from './resource-placeables.ts';
@@ -29,7 +30,7 @@ export interface Placed {
 
 /** Places all slots. Of the optional moves, it makes those that `mayMove` accepts. */
 export function place(
-  { model, slots, observation, constraints: { locations, affinities } }: ConstrainedCluster,
+  { model, slots, observation, constraints: { locations, affinities, waits } }: ConstrainedCluster,
   mayMove: (move: OptionalMove) => boolean,
 ): Placed {
   const nodes = nodesOf(model, observation);
@@ -38,34 +39,29 @@ export function place(
   );
   const facts = { model, nodes, locations, exclusive };
   const resources = resourcePlaceables(facts, slots, observation);
-  const placeables: Placeable[] = [];
-  for (const resource of resources) {
-    const role = promotedRole(facts, resource);
-    placeables.push(resource);
-    if (role) placeables.push(role);
-  }
-  const decisionOrder = decisionOrderOf(placeables, linksBetween(placeables, affinities));
-  const retries = retriesOf(model, decisionOrder);
-  const decideAll = (disregarded: Context['disregarded']): Round => {
-    const context = {
-      ...decisionOrder,
-      nodes,
-      strategy: model.options.placementStrategy,
-      allocation: new Allocation(decisionOrder),
-      retries,
-      disregarded,
-    };
+  const placeables = resources.flatMap((resource) => [resource, promotedRole(facts, resource) ?? []].flat());
+  const links = linksBetween(placeables, affinities);
+  const strategy = model.options.placementStrategy;
+  const decideAll = (yields: readonly Link[], disregarded: Context['disregarded'] = new Map()): Round => {
+    const order = decisionOrderOf(placeables, links, yields);
+    const [allocation, retries] = [new Allocation(order), retriesOf(model, order)];
+    const context = { ...order, nodes, strategy, allocation, retries, disregarded };
     const decider = new Decider(context, mayMove);
     const choices = new Map<Unit, Choice>();
-    for (const [placeable, { units }] of decisionOrder.ranks) {
+    for (const [placeable, { units }] of order.ranks) {
       for (const unit of units) choices.set(unit, choiceOf(context, placeable, unit, decider.decide(placeable, unit)));
     }
     withdrawUnfounded(context, choices);
-    return { context, choices };
+    const inVain = disregarded.size === 0 ? movesInVain({ context, choices }) : new Map();
+    return inVain.size === 0 ? { context, choices } : decideAll(yields, inVain);
   };
-  const first = decideAll(new Map());
-  const inVain = movesInVain(first);
-  const { context, choices } = inVain.size === 0 ? first : decideAll(inVain);
+  const first = decideAll([]);
+  // A dependent cannot run without its prerequisite, but may have got the capacity that the prerequisite lacks.
+  const stranded = strategy === 'default' ? [] : strandedAmong(resources, waits, (each) => runningIn(first, each));
+  const yields = stranded.map((pair) => yieldingLink(...pair));
+  const second = yields.length === 0 ? first : decideAll(yields);
+  const isBetter = yields.some(({ primary }) => runningIn(second, primary) > runningIn(first, primary));
+  const { context, choices } = isBetter ? second : first;
   const optionalMoves = [...choices.values()].map(({ optionalMove }) => optionalMove).filter((move) => move !== null);
   return { targets: targetsOf(context, choices, slots, observation), optionalMoves };
 }
@@ -74,6 +70,9 @@ interface Round {
   readonly context: Context;
   readonly choices: ReadonlyMap<Unit, Choice>;
 }
+
+const runningIn = ({ choices }: Round, { units }: Placeable): number =>
+  units.reduce((most, unit) => Math.max(most, choices.get(unit)?.chosen?.running ?? 0), 0);
 
 /**
  * A forecast can be wrong, because it does not know all later decisions. Returns each unit that has left its current node, with the
@@ -107,16 +106,8 @@ function withdrawUnfounded(context: Context, choices: Map<Unit, Choice>): void {
       if (!choice?.chosen || brokenLinks(context, placeable, unit, choice.chosen.node).length === 0) continue;
       allocation.set(placeable, unit, null);
       const fits = context.nodes.map((node) => fitOn(context, placeable, unit, node));
-      choices.set(
-        unit,
-        choiceOf(context, placeable, unit, {
-          fits,
-          forecasts: [],
-          chosen: null,
-          lostBy: new Map(),
-          optionalMove: null,
-        }),
-      );
+      const nowhere = { fits, forecasts: [], chosen: null, lostBy: new Map(), optionalMove: null };
+      choices.set(unit, choiceOf(context, placeable, unit, nowhere));
       for (const { dependent } of links.toDependents(placeable)) doubtful.add(dependent);
     }
   }

@@ -235,6 +235,43 @@ const using = (id: string, priority: number): PrimitiveModel => ({ ...ranked(id,
 const ONE_FITS = { nodes: [{ utilization: { cpu: 1 } }], options: { placementStrategy: 'utilization' } } as const;
 const HEIRS = { ...ONE_FITS, resources: [ranked('web', 10), using('cache', 0), using('db', 5)] };
 
+const STARVED = { ...ONE_FITS, resources: [using('app', 0), using('db', 0)], now: 'app' };
+
+check('a dependent does not hold the capacity of its prerequisite', [
+  ['while it still runs', plus(STARVED, after('db', 'app')), 'db'],
+  ['while both are stopped', plus({ ...STARVED, now: '' }, after('db', 'app')), 'db'],
+  [
+    'not with a higher priority',
+    plus({ ...STARVED, resources: [using('app', 9), using('db', 0)], now: 'db' }, after('db', 'app')),
+    'db',
+  ],
+  [
+    'not through a resource in between',
+    plus({ ...STARVED, resources: [...STARVED.resources, 'proxy'] }, after('db', 'proxy'), after('proxy', 'app')),
+    'db proxy',
+  ],
+  [
+    'not if the prerequisite follows another resource',
+    plus({ ...STARVED, resources: [...STARVED.resources, 'ip'] }, colocate('ip', 'db'), after('ip', 'app')),
+    'db ip',
+  ],
+  ['but it does under an optional order', plus(STARVED, after('db', 'app', { kind: 'optional' })), 'app'],
+  [
+    'or against a member of a group that it does not wait for',
+    plus({ ...STARVED, resources: [using('app', 0), group('site', ['ip', using('db', 0)])] }, after('ip', 'app')),
+    'app ip',
+  ],
+  [
+    'or against a prerequisite that has another node',
+    plus(
+      { ...STARVED, nodes: [...ONE_FITS.nodes, ...ONE_FITS.nodes], now: 'app | db' },
+      after('db', 'app'),
+      locate('db', 'n1', 5000),
+    ),
+    'app | db',
+  ],
+]);
+
 check('resources that inherit one priority are placed by their own', [
   ['whichever constraint is first', plus(HEIRS, colocate('web', 'cache', 50), colocate('web', 'db', 50)), 'web db'],
   [
