@@ -138,9 +138,13 @@ const NOT_GIVEN_UP = 'written-after-the-choice';
  */
 async function holdOldHost(old: Guest, chosen: Guest): Promise<(command: RegExp) => string> {
   await loseHost(chosen, old);
+  // The write waits for the claim, without which the old host would not promote its disk after a boot.
+  await old.must(`echo lost >${WRITTEN_ALONE} && sync`);
   await old.unplug();
   await bootAlone(chosen);
-  await continueAlone(chosen, old);
+  // The client's checks expect every line of `write` on both hosts, so the chosen host adds none.
+  await enter(chosen, `${lastResort(old)} --yes`);
+  await checkServes(chosen, 'the remaining host runs the service');
   await chosen.powerOff();
   await old.plugIn();
   await checkServes(old, 'the old host has continued by itself');
