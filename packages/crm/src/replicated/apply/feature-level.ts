@@ -13,6 +13,7 @@ import type { ClusterState } from '../state/cluster-state.ts';
 import { DATABASE_LEVEL } from '../state/database-record.ts';
 import { hasDatabaseContent } from '../state/databases.ts';
 import { EARLIER_ATTRIBUTES_LEVEL, hasEarlierAttributes } from '../state/earlier-attributes.ts';
+import { LONE_WRITES_LEVEL } from '../state/lone-writes.ts';
 import type { Environment } from './context.ts';
 
 /** The highest feature level that this release supports. */
@@ -80,6 +81,7 @@ export function requiredFeatureLevel(state: ClusterState, environment: Environme
   const ofRecords = [
     hasEarlierAttributes(state) ? EARLIER_ATTRIBUTES_LEVEL : 1,
     hasDatabaseContent(state) ? DATABASE_LEVEL : 1,
+    state.loneWrites ? LONE_WRITES_LEVEL : 1,
   ];
   return Math.max(...ofRecords, ...readings.flatMap((reading) => (reading.ok ? [reading.featureLevel] : [])));
 }

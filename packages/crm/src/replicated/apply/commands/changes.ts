@@ -6,7 +6,14 @@
  * member's error.
  */
 
-import { type ClusterConfiguration, changedNodeIds, keepsLinks, localDifferences, setsRingPort } from '@nyx/config';
+import {
+  type ClusterConfiguration,
+  changedNodeIds,
+  keepsLinks,
+  localDifferences,
+  replicatedDisks,
+  setsRingPort,
+} from '@nyx/config';
 import type { Requester } from '@nyx/contract';
 import { attributed, type CommandSummary } from '../../../reporting/command-events.ts';
 import { phraseText } from '../../../reporting/phrases.ts';
@@ -53,6 +60,7 @@ import { endStoppedMonitors } from '../instances/observer-monitors.ts';
 import { passOnRecords } from '../instances/retirement.ts';
 import { unknownNode } from '../names.ts';
 import { configureArbitration } from '../nodes/arbitration.ts';
+import { giveUpLoneWrites } from '../nodes/returning-writers.ts';
 import { inheritAccess } from '../nodes/unfencing.ts';
 import { type DatabaseCommand, recordAfter } from './databases.ts';
 import { lastNodeRefusal } from './last-node.ts';
@@ -190,7 +198,11 @@ export function draftOverrides(context: CommandContext, command: OverrideCommand
  */
 export function applyLocalData(context: ApplyContext, message: CommandMessage<CommandOf<'use-local-data'>>): void {
   applyChange(context, message, draftLocalData);
-  noteDataChoice(context, message);
+  if (!isProposed(context, message) || !context.configuration) return;
+  const { resources, confirm } = message.command;
+  for (const { resource, name } of replicatedDisks(context.configuration))
+    if (resources.includes(resource)) giveUpLoneWrites(context.state, name, confirm);
+  noteDataChoice(context);
 }
 
 /** Makes a copy of a database the primary. As with DRBD, the history with the later choice wins. */
@@ -199,7 +211,7 @@ export function applyDatabasePromotion(
   message: CommandMessage<CommandOf<'promote-database'>>,
 ): void {
   applyChange(context, message, draftDatabase);
-  noteDataChoice(context, message);
+  if (isProposed(context, message)) noteDataChoice(context);
 }
 
 export function draftDatabase(context: CommandContext, command: DatabaseCommand): Draft | Refusal {
@@ -207,10 +219,13 @@ export function draftDatabase(context: CommandContext, command: DatabaseCommand)
   return 'code' in after ? after : { ...unchangedDraft(context.state), ...after };
 }
 
-function noteDataChoice(context: ApplyContext, message: { readonly commandId: string }): void {
-  const { primary, proposals } = context.state;
-  const isProposed = proposals.some(({ commandId }) => commandId === message.commandId);
-  if (!isProposed || !context.configuration?.quorum.twoNode) return;
+function isProposed({ state }: ApplyContext, message: { readonly commandId: string }): boolean {
+  return state.proposals.some(({ commandId }) => commandId === message.commandId);
+}
+
+function noteDataChoice(context: ApplyContext): void {
+  if (!context.configuration?.quorum.twoNode) return;
+  const { primary } = context.state;
   const lastDataChoiceMs = Math.max(primary.component.lastDataChoiceMs + 1, Math.floor(context.writer.epochMs));
   primary.component = { ...primary.component, lastDataChoiceMs };
 }
