@@ -10,4 +10,4 @@ const run = host.fileCalls(120_000);
 export const fileStatus = (path: string) => host.fileStatus(path, run);
 export const canonicalPath = (path: string) => host.canonicalPath(path, run);
 export const listDirectory = (path: string, countMax: number) => host.listDirectory(path, countMax, run);
-export const readSmallFile = (path: string) => host.readSmallFile(path, run);
+export const readSmallFile = (path: string): Promise<host.SmallFile | null> => host.readSmallFile(path, run);

@@ -110,7 +110,11 @@ export class Installation {
   /** Connects to the local server as its superuser. */
   psql(...words: readonly string[]): ClientCommand {
     const server = ['--host', this.socketDirectory, '--port', this.port, '--dbname', 'postgres'];
-    const environment = { PGAPPNAME: 'nyx', PGOPTIONS: SESSION_SETTINGS.map((each) => `-c ${each}`).join(' ') };
+    const environment = {
+      PGAPPNAME: 'nyx',
+      PGDATA: this.datadir,
+      PGOPTIONS: SESSION_SETTINGS.map((each) => `-c ${each}`).join(' '),
+    };
     return { ...this.program('psql', ...PSQL_OPTIONS, ...server, ...words), environment };
   }
 

@@ -127,8 +127,9 @@ export class PostgresqlServer implements DatabaseServer {
     await this.#session.ask('SELECT pg_promote(false) WHERE pg_is_in_recovery();', signal);
     const { timeline } = await this.#session.until(({ isStandby }) => !isStandby, signal);
     this.#link.forget();
-    const history = installation.file(`pg_wal/${timelineName(timeline)}.history`);
-    await installation.script('cat >>"$1"', [history], signal, originComment(timeline, installation.nodeName));
+    // The session's shell is quicker than another program as the server's user.
+    const [comment, file] = [originComment(timeline, installation.nodeName), `${timelineName(timeline)}.history`];
+    await this.#session.ask(`\\! echo '${comment}' >>"$PGDATA/pg_wal/${file}"`, signal);
     await this.#mode.allowRewind(signal);
   }
 

@@ -25,7 +25,7 @@ export type Relation = 'behind' | 'forked' | 'unrelated';
 
 export const timelineName = (timeline: number): string => hex(timeline).padStart(8, '0');
 
-export const originComment = (timeline: number, node: string): string => `# Timeline ${timeline} began on ${node}\n`;
+export const originComment = (timeline: number, node: string): string => `# Timeline ${timeline} began on ${node}`;
 
 export function parseLsn(lsn: string): number {
   const [high = '', low = ''] = lsn.split('/');
