@@ -79,7 +79,12 @@ it("creates no credential in a colleague's name, above its owner's role, or beyo
   world.nowMs += 2 * DAY_MS - 1000;
   expect(Date.parse((await token.invite()).expiresAt)).toBe(world.nowMs + 1000);
   await root.putUser('bob', PASSWORD, 'operator');
-  expect((await root.users()).at(-1)).toEqual({ name: 'bob', role: 'operator', passwordSet: true, createdBy: 'alice' });
+  expect((await root.users()).at(-1)).toMatchObject({
+    name: 'bob',
+    role: 'operator',
+    passwordSet: true,
+    createdBy: 'alice',
+  });
 });
 
 it.each(['demotion', 'removal'])('does not let administrators undo their own pending %s', async (event) => {

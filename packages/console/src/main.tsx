@@ -2,7 +2,7 @@
 import { showCommandsAsCode } from './parts/commands.tsx';
 import './style/index.css';
 import type { StatusView } from '@nyx/contract';
-import { render } from 'preact';
+import { Fragment, render } from 'preact';
 import { followCluster, liveStatus, silentS } from './live.ts';
 import { ActDialog } from './parts/act-dialog.tsx';
 import { mayConfigure, openForm } from './parts/edit-buttons.tsx';
@@ -14,7 +14,7 @@ import { isChangingPassword, TopBar } from './parts/top-bar.tsx';
 import { place } from './place.ts';
 import { ClusterScreen } from './screens/cluster.tsx';
 import { SignInScreen } from './screens/sign-in.tsx';
-import { comesByLink, session } from './session.ts';
+import { comesByLink, identity, session } from './session.ts';
 import { language, restoreLanguage, texts } from './texts/index.ts';
 
 function Screen({ view }: { readonly view: StatusView }) {
@@ -60,8 +60,9 @@ function Page() {
   const view = liveStatus.value;
   if (session.value === null || comesByLink.value) return <SignInScreen />;
   if (view === null) return <p class="waiting">{texts().page.loading}</p>;
+  // Another tab can replace the user without a sign-out. The key then closes the dialogs that keep their own state.
   return (
-    <>
+    <Fragment key={identity.value}>
       <button type="button" class="skip" onClick={() => document.querySelector('main')?.focus()}>
         {texts().page.skip}
       </button>
@@ -82,7 +83,7 @@ function Page() {
         <LazyScreen load={async () => (await import('./forms/password-dialog.tsx')).PasswordDialog} status={view} />
       ) : null}
       <Keys />
-    </>
+    </Fragment>
   );
 }
 

@@ -5,7 +5,7 @@
  * every port of the host, including the services that the cluster runs.
  */
 import type { CreatedSession } from '@nyx/api/client';
-import { signal } from '@preact/signals';
+import { computed, type Signal, signal } from '@preact/signals';
 import { parseSanitized } from './model/sanitize.ts';
 import { language, texts } from './texts/index.ts';
 
@@ -23,6 +23,18 @@ function stored(): Session | null {
 }
 
 export const session = signal<Session | null>(stored());
+
+/** Who is signed in, and with which role. It outlasts the new session that follows a change of one's own password. */
+export const identity = computed(() => (session.value ? `${session.value.name} ${session.value.role}` : ''));
+
+/** Creates the state of a dialog, which returns to `closed` when its user signs out or another one signs in. */
+export function dialogSignal<State>(closed: State): Signal<State> {
+  const state = signal(closed);
+  identity.subscribe(() => {
+    state.value = closed;
+  });
+  return state;
+}
 
 /**
  * True while a sign-in link is being processed. An existing session is kept until the link has worked, so that a forged

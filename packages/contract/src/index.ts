@@ -44,5 +44,5 @@ export {
 } from './secrets.ts';
 export { type Simulation, SimulationRequest, SimulationSchema } from './simulation.ts';
 export * from './status-view.ts';
-export { describeRole, hasRole, ROLES, User, UserCredentials, UserName, UserRole } from './users.ts';
+export { describeRole, hasRole, Revision, ROLES, User, UserCredentials, UserName, UserRole } from './users.ts';
 export * from './verdict.ts';

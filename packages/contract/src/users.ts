@@ -32,8 +32,12 @@ export const UserName = Type.String({ pattern: '^[A-Za-z0-9][A-Za-z0-9_.-]{0,63}
 const Creator = Type.String({ description: 'The user who created this user, if that is known.' });
 const CreatedBy = Type.Optional(Creator);
 
+export const Revision = Type.String({
+  description: 'An opaque value that changes with the object. Pass it as `revision` to change only what you have read.',
+});
+
 export const User = Type.Object(
-  { name: UserName, role: UserRole, passwordSet: Type.Boolean(), createdBy: Nullable(Creator) },
+  { name: UserName, role: UserRole, passwordSet: Type.Boolean(), createdBy: Nullable(Creator), revision: Revision },
   { $id: 'User', additionalProperties: false },
 );
 export type User = Static<typeof User>;

@@ -1,16 +1,21 @@
 /** Tests the console's editor and dialogs key by key, while another administrator changes the cluster. */
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { goTo } from '../../../tools/lab/clients/console-visitor.ts';
 import { canBrowse, useConsole } from '../support/console-fixture.ts';
 import { DEADLINE_MS } from '../support/lab-fixture.ts';
 
 const PRIMARY = 'nyx-primary';
+const PASSWORD = 'correct horse battery';
 const WAIT = { timeoutMs: DEADLINE_MS };
 const POLL = { timeout: DEADLINE_MS };
 
 /** The lines in view, without those that the diff shows as deleted. */
 const linesOf = (page: Page): Promise<string[]> => page.locator('.cm-line').allTextContents();
+
+const press = (within: Page | Locator, name: string) => within.getByRole('button', { name }).press('Enter');
+const rowOf = (page: Page, card: string, hasText: string) =>
+  page.getByRole('region', { name: card }).locator('li', { hasText });
 
 describe.skipIf(!canBrowse)('editing in the console', { timeout: 4 * DEADLINE_MS }, () => {
   const fixture = useConsole('simple');
@@ -63,7 +68,7 @@ describe.skipIf(!canBrowse)('editing in the console', { timeout: 4 * DEADLINE_MS
     await page.waitForURL(/#\/health/);
   });
 
-  it('keeps the focus, the cursor and the undo history through new versions', async () => {
+  it('keeps the focus, the cursor and the undo history through new versions, and does not warn of a token', async () => {
     const page = await openEditor();
     await configure(`${initial}# theirs\n`);
     await expect.poll(() => linesOf(page), POLL).toContain('# theirs');
@@ -71,10 +76,136 @@ describe.skipIf(!canBrowse)('editing in the console', { timeout: 4 * DEADLINE_MS
     await fixture().session.nyxctl(PRIMARY, 'token', 'create', 'while-typing');
     await untilShown(page);
     await page.locator('.follows').getByText('No running resources are affected').waitFor();
+    expect(await page.locator('.follows').innerText()).not.toMatch(/undo|has changed/);
     await page.keyboard.type(' second');
     expect((await linesOf(page)).slice(-2)).toEqual(['# theirs', '# first second']);
     for (const _ of '# first second') await page.keyboard.press('Control+z');
     expect((await linesOf(page)).slice(-2)).toEqual(['# theirs', '']);
     await page.getByText('This is the current configuration.').waitFor();
+  });
+
+  it('merges a service that a colleague adds while the user writes another one', async () => {
+    const page = await openEditor();
+    await page.locator('.cm-line', { hasText: /^resources:/ }).click();
+    await page.keyboard.press('End');
+    await page.keyboard.type('\n');
+    await page.keyboard.press('Shift+Home');
+    await page.keyboard.type('  gateway: { agent: ocf:heartbeat:Dummy,');
+    await configure(initial.replace('resources:\n', '$&  theirs: { agent: ocf:heartbeat:Dummy }\n'));
+    await page.locator('.merge', { hasText: 'now include' }).getByText('resource theirs').waitFor();
+    await page.keyboard.type(' parameters: { state: /run/gateway.state } }');
+    await page.locator('.follows li', { hasText: 'start gateway' }).waitFor();
+    await page.getByRole('button', { name: 'Apply' }).click();
+    await page.getByText('Applied as version').waitFor();
+    expect(await stored()).toMatch(/^ {2}theirs: .*\n {2}gateway: .*state: \/run\/gateway.state } }$/m);
+  });
+
+  it('overwrites a line only after a confirmation of that conflict, and keeps the other changes', async () => {
+    await configure(`${initial}# note`);
+    const page = await openEditor();
+    await page.keyboard.type(' of mine');
+    const [apply, confirmation] = [page.getByRole('button', { name: 'Apply' }), page.getByLabel('Overwrite')];
+    await fixture().session.lab.exec(
+      PRIMARY,
+      ['nyxctl', 'config', 'apply', '--reason', 'a better note', '-'],
+      `# head\n${initial}# note of theirs`,
+    );
+    await page.locator('.merge', { hasText: /a better note.*root.*# note of theirs/s }).waitFor();
+    await page.locator('.follows').getByText('No running resources are affected').waitFor();
+    expect(await apply.isDisabled()).toBe(true);
+    expect(await fixture().visitor.barriersOf(page)).toEqual([]);
+    await confirmation.check();
+    await configure(`# head\n${initial}# note, changed again`);
+    await page.locator('.merge').getByText('# note, changed again').waitFor();
+    expect(await confirmation.isChecked()).toBe(false);
+
+    await page.getByRole('button', { name: 'Load into editor' }).last().click();
+    await press(page.getByRole('dialog', { name: 'Replace your draft?' }), 'Cancel');
+    await confirmation.check();
+    await apply.click();
+    await page.getByText('Applied as version').waitFor();
+    expect(await stored()).toBe(`# head\n${initial}# note of mine`);
+  });
+
+  async function openAdmin(): Promise<Page> {
+    const page = await fixture().visitor.enter(PRIMARY, { reducedMotion: 'reduce' });
+    await goTo(page, '#/admin');
+    return page;
+  }
+
+  async function typePassword(page: Page): Promise<void> {
+    for (const label of ['New password', 'Repeat']) await page.getByLabel(label).pressSequentially('another password');
+  }
+
+  it('lets no open dialog undo a demotion or a deletion, and sends only the edited field', async () => {
+    const roleOf = async (name: string) => (await api().users()).find((each) => each.name === name)?.role;
+    await api().putUser('alice', PASSWORD, 'administrator');
+    const page = await openAdmin();
+    const alice = rowOf(page, 'Users', 'alice');
+    await press(alice, 'Edit');
+    await typePassword(page);
+    await api().setRole('alice', 'viewer');
+    const [request] = await Promise.all([page.waitForRequest(/users\/alice/), page.keyboard.press('Enter')]);
+    expect(request.postDataJSON()).toEqual({ password: 'another password' });
+    await page.getByRole('alert').getByText('has changed alice').waitFor();
+    await press(page, 'Cancel');
+
+    await alice.getByText('viewer').waitFor();
+    await press(alice, 'Edit');
+    await typePassword(page);
+    await page.keyboard.press('Enter');
+    await page.locator('dialog form').waitFor({ state: 'detached' });
+    expect(await api().signIn({ name: 'alice', password: 'another password' })).toMatchObject({ role: 'viewer' });
+
+    await page.reload();
+    await press(alice, 'Edit');
+    await typePassword(page);
+    await api().removeUser('alice');
+    await page.keyboard.press('Enter');
+    await page.getByRole('alert').getByText('has deleted alice').waitFor();
+    expect(await roleOf('alice')).toBeUndefined();
+  });
+
+  it('lets no open dialog replace a newer secret or revoke a newer token', async () => {
+    await api().setSecret('shared', 'first');
+    await api().createToken('deploy', 'viewer');
+    const page = await openAdmin();
+    await press(rowOf(page, 'Secrets', 'shared'), 'Set value');
+    await page.getByLabel('Value', { exact: true }).pressSequentially('mine');
+    await api().setSecret('shared', 'theirs');
+    await page.keyboard.press('Enter');
+    await page.getByRole('alert').getByText('has changed shared').waitFor();
+    await press(page, 'Cancel');
+    await press(rowOf(page, 'API tokens', 'deploy'), 'Revoke');
+    await api().revokeToken('deploy');
+    await api().createToken('deploy', 'operator');
+    await press(page.getByRole('dialog'), 'Revoke');
+    await page.getByRole('alert').getByText('has changed deploy').waitFor();
+  });
+
+  it('closes every dialog when the session ends', async () => {
+    await api().putUser('returner', PASSWORD, 'administrator');
+    const { visitor } = fixture();
+    const page = await visitor.open(await visitor.browse({ reducedMotion: 'reduce' }), PRIMARY);
+    const signIn = async (): Promise<void> => {
+      await page.getByLabel('Name').press('Control+a');
+      await page.getByLabel('Name').pressSequentially('returner');
+      await page.getByLabel('Password').pressSequentially(`${PASSWORD}\n`);
+      await page.locator('.own').waitFor();
+    };
+    await signIn();
+    for (const button of ['Cluster maintenance', 'Add…', 'Change password']) {
+      if (button === 'Change password') await page.locator('.own summary').press('Enter');
+      await press(page, button);
+      await page.getByRole('dialog').waitFor();
+      await api().endSessions('returner');
+      await page.getByRole('button', { name: 'Sign in' }).waitFor();
+      await signIn();
+      // The code of a form loads on demand, so a reopened dialog could appear later than the page.
+      await goTo(page, '#/health');
+      await page.locator('.curve').first().waitFor();
+      expect([button, await page.locator('dialog').count()]).toEqual([button, 0]);
+      await goTo(page, '#/cluster');
+    }
   });
 });

@@ -230,7 +230,7 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     await expect.poll(version, { timeout: DEADLINE_MS }).not.toBe(changed);
   });
 
-  it('keeps a draft across screens, and warns when another user has changed the configuration', async () => {
+  it('keeps a draft across screens, and merges a change that was made meanwhile', async () => {
     const session = cluster();
     const page = await visitor.enter(session.nodes[0] ?? '');
     await openScreen(page, 'configuration');
@@ -242,11 +242,13 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     await page.locator('.cm-line', { hasText: '# half a thought' }).waitFor();
     await page.locator('.follows').getByText('No running resources are affected').waitFor();
 
+    await openScreen(page, 'incidents');
     const undo = await change(session, (document) =>
       document.replace('resources:\n', '$&  other: { agent: "ocf:heartbeat:Dummy" }\n'),
     );
-    await page.locator('.follows').getByText('would undo the changes made since').waitFor();
-    await page.locator('.follows li', { hasText: 'stop other' }).waitFor();
+    await openScreen(page, 'configuration');
+    await page.locator('.merge').getByText('now include these changes').waitFor();
+    await page.locator('.follows').getByText('No running resources are affected').waitFor();
     await undo();
   });
 

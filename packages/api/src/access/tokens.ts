@@ -1,6 +1,7 @@
 /** Creates, lists, revokes and authenticates API tokens. A token is 256 random bits, and is displayed only once. */
 import { type ClusterService, hasRole, type StoredToken, type UserRole } from '@nyx/contract';
 import { NyxError, type Random, t, type WallClock } from '@nyx/foundation';
+import { checkRevision, revisionOf } from '../http/revision.ts';
 import type { CreatedToken, Revocation, TokenSummary } from '../http/schemas.ts';
 import { digestOfSecret } from '../storage/list-file.ts';
 import { type Authenticator, type Principal, requesterOf } from './principal.ts';
@@ -48,6 +49,7 @@ const summaryOf = ({ name, user, role, created, expires }: StoredToken): TokenSu
   role,
   createdAt: created,
   expiresAt: expires,
+  revision: revisionOf(name, created),
 });
 
 export class Tokens implements Authenticator {
@@ -114,9 +116,12 @@ export class Tokens implements Authenticator {
   }
 
   /** Revokes the token and all grants that were created with it. `reference` is its name or `sha256:DIGEST`. */
-  async revoke(caller: Principal, reference: string): Promise<Revocation> {
+  async revoke(caller: Principal, reference: string, revision?: string): Promise<Revocation> {
     const { service } = this.#options;
-    const name = referredTo(service.users.grants().tokens, reference)?.name ?? reference;
+    const { tokens } = service.users.grants();
+    const name = referredTo(tokens, reference)?.name ?? reference;
+    const token = tokens.find((each) => each.name === name);
+    checkRevision(name, revision, token && summaryOf(token).revision);
     const { isUnchanged } = await service.submit({ type: 'revoke-token', name }, requesterOf(caller));
     return isUnchanged ? { changed: false, name: null } : { changed: true, name };
   }

@@ -9,6 +9,7 @@ import {
   type CommandOutcome,
   FailoverStep,
   type JournalEntry,
+  Revision,
   TokenName,
   UserName,
   UserRole,
@@ -141,6 +142,7 @@ const TOKEN = {
   role: UserRole,
   createdAt: Type.String({ format: 'date-time' }),
   expiresAt: Nullable(Type.String({ format: 'date-time' })),
+  revision: Revision,
 };
 
 export const TokenSummary = Type.Object(TOKEN, { $id: 'TokenSummary', additionalProperties: false });

@@ -1,8 +1,9 @@
 /** Routes under `secrets`: list, set and remove secrets. No route returns a value. */
 
-import { SecretChange, SecretSummary, SITE_CERTIFICATE_SECRET } from '@nyx/contract';
+import { Revision, SecretChange, SecretSummary, SITE_CERTIFICATE_SECRET } from '@nyx/contract';
 import { NyxError, t } from '@nyx/foundation';
 import { Type } from 'typebox';
+import { checkRevision, RevisionQuery, revisionOf } from '../http/revision.ts';
 import { Advice, Listing } from '../http/schemas.ts';
 import { secretAdvice } from '../server/advice.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
@@ -11,6 +12,7 @@ const tags = ['configuration'];
 const changing = {
   tags,
   params: Type.Object({ name: Type.String({ pattern: '^[A-Za-z_][A-Za-z0-9_.-]*$', maxLength: 128 }) }),
+  querystring: RevisionQuery,
   response: { 200: SecretChange },
 };
 
@@ -22,6 +24,14 @@ function unreserved(name: string): string {
 }
 
 export const secretRoutes: RoutePlugin = async (app, { equipment: { secrets } }) => {
+  const list = async () => (await secrets.list()).map((each) => ({ ...each, revision: revisionOf(each.changedAt) }));
+  async function changeable(name: string, revision: string | undefined): Promise<string> {
+    // A listing waits for the other nodes, so only a request with a revision asks for one.
+    if (revision !== undefined)
+      checkRevision(name, revision, (await list()).find((each) => each.name === name)?.revision);
+    return unreserved(name);
+  }
+
   app.get(
     '/secrets',
     {
@@ -29,10 +39,10 @@ export const secretRoutes: RoutePlugin = async (app, { equipment: { secrets } })
         operationId: 'listSecrets',
         summary: 'List the names of the secrets',
         tags,
-        response: { 200: Listing('secrets', SecretSummary) },
+        response: { 200: Listing('secrets', Type.Object({ ...SecretSummary.properties, revision: Revision })) },
       },
     },
-    async () => ({ secrets: await secrets.list() }),
+    async () => ({ secrets: await list() }),
   );
 
   app.put(
@@ -52,8 +62,8 @@ export const secretRoutes: RoutePlugin = async (app, { equipment: { secrets } })
         ),
       },
     },
-    async ({ params, body }) => {
-      const change = await secrets.set(unreserved(params.name), body.value);
+    async ({ params, query, body }) => {
+      const change = await secrets.set(await changeable(params.name, query.revision), body.value);
       return { ...change, advice: secretAdvice(change) };
     },
   );
@@ -61,6 +71,6 @@ export const secretRoutes: RoutePlugin = async (app, { equipment: { secrets } })
   app.delete(
     '/secrets/:name',
     { schema: { ...changing, operationId: 'removeSecret', summary: 'Remove an unused secret from all nodes' } },
-    async ({ params }) => secrets.remove(unreserved(params.name)),
+    async ({ params, query }) => secrets.remove(await changeable(params.name, query.revision)),
   );
 };

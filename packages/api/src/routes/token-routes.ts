@@ -3,6 +3,7 @@
 import { UserRole } from '@nyx/contract';
 import { formatDuration, NyxError, parseDurationMs, t } from '@nyx/foundation';
 import { Type } from 'typebox';
+import { RevisionQuery } from '../http/revision.ts';
 import { GrantReference, Listing, Revocation, TokenName, UserName } from '../http/schemas.ts';
 import { principalOf } from '../server/access.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
@@ -79,9 +80,10 @@ export const tokenRoutes: RoutePlugin = async (app, { tokens }) => {
         summary: 'Revoke an API token',
         tags: ['tokens'],
         params: Type.Object({ name: GrantReference }),
+        querystring: RevisionQuery,
         response: { 200: Revocation },
       },
     },
-    async (request) => tokens.revoke(principalOf(request), request.params.name),
+    async (request) => tokens.revoke(principalOf(request), request.params.name, request.query.revision),
   );
 };

@@ -6,6 +6,7 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
 import { bearerTokenOf } from '../access/bearer-token.ts';
 import type { Authenticator } from '../access/principal.ts';
+import { checkRevision, RevisionQuery, revisionOf } from '../http/revision.ts';
 import { type CommandAnswer, Listing, NewPassword, UserName } from '../http/schemas.ts';
 import { isForwarded, principalOf } from '../server/access.ts';
 import { demotionAdvice, passwordAdvice, removalAdvice } from '../server/advice.ts';
@@ -14,10 +15,14 @@ import { ChangeQuery, COMMAND_RESPONSES, executeCommand } from '../server/comman
 import type { RouteOptions, RoutePlugin } from '../server/route-options.ts';
 
 const Named = Type.Object({ name: Type.String() });
+const UserQuery = Type.Object(
+  { ...ChangeQuery.properties, ...RevisionQuery.properties },
+  { additionalProperties: false },
+);
 const UserBody = Type.Object(
   {
     password: Type.Optional(NewPassword),
-    role: UserRole,
+    role: Type.Optional(UserRole),
     createOnly: Type.Optional(Type.Boolean({ description: 'Refuse to change an existing user.' })),
   },
   { additionalProperties: false },
@@ -31,7 +36,15 @@ const viewOf = ({ name, role, passwordDigest, createdBy }: UserCredentials): Use
   role,
   passwordSet: passwordDigest !== '',
   createdBy: createdBy ?? null,
+  revision: revisionOf(role, passwordDigest),
 });
+
+/** Returns the user, if there is one. Throws `NYX_API_OBJECT_CHANGED` if the request expects another `revision`. */
+function userAt({ service }: RouteOptions, name: string, revision: string | undefined): UserCredentials | undefined {
+  const known = service.users.known().find((each) => each.name === name);
+  checkRevision(name, revision, known && viewOf(known).revision);
+  return known;
+}
 
 /** Authenticates the caller again, and returns their name. */
 function currentAdministrator(request: FastifyRequest, authenticator: Authenticator): string {
@@ -54,11 +67,12 @@ function endingRoutes(app: App, options: RouteOptions, change: Change): void {
         summary: 'Delete a user with their sessions, tokens and invitations',
         tags: ['users'],
         params: Named,
-        querystring: ChangeQuery,
+        querystring: UserQuery,
         response: COMMAND_RESPONSES,
       },
     },
     async ({ params: { name }, query }, reply) => {
+      userAt(options, name, query.revision);
       const advice = removalAdvice(options, name);
       return withAdvice(await change({ type: 'remove-user', name }, query, reply), advice);
     },
@@ -72,12 +86,14 @@ function endingRoutes(app: App, options: RouteOptions, change: Change): void {
         summary: 'Revoke all sessions of a user on every node',
         tags: ['users'],
         params: Named,
-        querystring: ChangeQuery,
+        querystring: UserQuery,
         response: COMMAND_RESPONSES,
       },
     },
-    async ({ params: { name }, query }, reply) =>
-      change({ type: 'end-sessions', name, sessionSecret: options.sessions.newSecret() }, query, reply),
+    async ({ params: { name }, query }, reply) => {
+      userAt(options, name, query.revision);
+      return change({ type: 'end-sessions', name, sessionSecret: options.sessions.newSecret() }, query, reply);
+    },
   );
 }
 
@@ -105,10 +121,10 @@ export const userRoutes: RoutePlugin = async (app, options) => {
         operationId: 'putUser',
         summary: 'Create or update a user on every node',
         description:
-          'Without `password`, only the role of an existing user changes. A change revokes all sessions of the user.',
+          'A new user needs `password` and `role`. An existing user keeps the one that is omitted. A change revokes all sessions of the user.',
         tags: ['users'],
         params: Type.Object({ name: UserName }),
-        querystring: ChangeQuery,
+        querystring: UserQuery,
         body: UserBody,
         response: COMMAND_RESPONSES,
       },
@@ -119,10 +135,15 @@ export const userRoutes: RoutePlugin = async (app, options) => {
         body,
         query,
       } = request;
-      const { role } = body;
+      if (body.role === undefined && body.password === undefined)
+        throw new NyxError('NYX_API_INVALID_REQUEST', t`The request must contain "password" or "role".`);
+      userAt(options, name, query.revision);
+      const role = body.role ?? sessions.user(name).role;
       // A credential is valid until its revocation is committed. Callers must not undo their own pending demotion or removal.
       const isOwnUser = isForwarded(request) && principalOf(request).user === name;
-      const condition = isOwnUser ? { replaces: sessions.user(name).sessionSecret } : {};
+      // The cluster refuses the change if the user that was read here changes before the commit.
+      const isConditional = isOwnUser || query.revision !== undefined || body.role === undefined;
+      const condition = isConditional ? { replaces: sessions.user(name).sessionSecret } : {};
       const user = body.password === undefined ? null : await sessions.declaredCredentials(name, body.password, role);
       const known = service.users.known().find((each) => each.name === name);
       if (body.createOnly && known && (known.role !== role || known.passwordDigest !== user?.passwordDigest))

@@ -14,6 +14,16 @@ const DOWNLOAD_MS = 60_000;
 type Collection = 'users' | 'tokens' | 'secrets';
 const at = (collection: Collection, name: string): string => `${collection}/${encodeURIComponent(name)}`;
 
+/** An entry as the screen showed it when its dialog was opened. */
+export interface Listed {
+  readonly name: string;
+  readonly revision: string;
+}
+
+/** Returns a path whose request is refused if the entry has changed since it was listed, or is gone. */
+const ifUnchanged = (collection: Collection, { name, revision }: Listed, below = ''): string =>
+  `${at(collection, name)}${below}?${new URLSearchParams({ revision })}`;
+
 /** The API would replace an entry of the same name. */
 async function newEntry(collection: Collection, name: string): Promise<string> {
   const { [collection]: entries } = await get<Record<Collection, readonly { readonly name: string }[]>>(collection);
@@ -48,21 +58,25 @@ export function userTask(user?: User): Task {
       </>
     ),
     async run(field, show) {
-      const body = { role: field('role'), password: newPassword(field) || undefined };
-      const path = user ? at('users', user.name) : await newEntry('users', field('name'));
+      const role = field('role') === user?.role ? undefined : field('role');
+      const password = newPassword(field) || undefined;
+      if (role === undefined && password === undefined) return;
+      const body = { role, password, createOnly: user ? undefined : true };
+      const path = user ? ifUnchanged('users', user) : await newEntry('users', field('name'));
       show(...(await put<Advised>(path, body)).advice);
     },
   };
 }
 
-export const signOutTask = (name: string): Task => ({
-  title: adminTexts().signOutTitle(name),
+export const signOutTask = (user: User): Task => ({
+  title: adminTexts().signOutTitle(user.name),
   detail: adminTexts().signOutDetail,
   verb: texts().page.signOut,
-  run: () => send('DELETE', `${at('users', name)}/sessions`),
+  run: () => send('DELETE', ifUnchanged('users', user, '/sessions')),
 });
 
-export function removalTask(collection: Collection, name: string): Task {
+export function removalTask(collection: Collection, entry: Listed): Task {
+  const { name } = entry;
   const t = adminTexts();
   return {
     title: collection === 'tokens' ? t.revokeTitle(name) : t.removeTitle(name),
@@ -71,7 +85,7 @@ export function removalTask(collection: Collection, name: string): Task {
     verb: collection === 'tokens' ? t.revoke : t.remove,
     isGrave: true,
     async run(_, show) {
-      const { advice = [] } = await remove<Partial<Advised>>(at(collection, name));
+      const { advice = [] } = await remove<Partial<Advised>>(ifUnchanged(collection, entry));
       show(...advice);
     },
   };
@@ -105,17 +119,17 @@ export function tokenTask(): Task {
   };
 }
 
-/** Sets the named secret, or adds one. */
-export function secretTask(name?: string): Task {
+/** Sets the secret, or adds one. */
+export function secretTask(secret?: Listed): Task {
   const t = adminTexts();
   return {
-    title: name ? t.replaceTitle(name) : t.addSecret,
+    title: secret ? t.replaceTitle(secret.name) : t.addSecret,
     doneTitle: t.saved,
     detail: t.secretDetail,
     verb: t.save,
     fields: (
       <>
-        {name ? null : <NameField />}
+        {secret ? null : <NameField />}
         <label>
           {t.value}
           <input name="value" type="password" autocomplete="new-password" required />
@@ -123,7 +137,7 @@ export function secretTask(name?: string): Task {
       </>
     ),
     async run(field, show) {
-      const path = name ? at('secrets', name) : await newEntry('secrets', field('name'));
+      const path = secret ? ifUnchanged('secrets', secret) : await newEntry('secrets', field('name'));
       show(...(await put<Advised>(path, { value: field('value') })).advice);
     },
   };

@@ -131,13 +131,15 @@ interface ApplyProperties {
   /** The secrets to store first, by name. */
   readonly secrets?: Readonly<Record<string, string>>;
   readonly words?: string | undefined;
+  readonly onSent?: () => void;
   readonly onApplied: (result: AppliedChange) => void;
   readonly onRefused?: () => void;
   /** The button that leaves without applying. */
   readonly children: ComponentChildren;
 }
 
-export function ApplyForm({ change, command, secrets = {}, words, onApplied, onRefused, children }: ApplyProperties) {
+export function ApplyForm(properties: ApplyProperties) {
+  const { change, command, secrets = {}, words, onSent, onApplied, onRefused, children } = properties;
   const t = texts();
   const [reason, setReason] = useState('');
   const [isWorking, setWorking] = useState(false);
@@ -150,6 +152,7 @@ export function ApplyForm({ change, command, secrets = {}, words, onApplied, onR
     if (change === null || isWorking) return;
     setWorking(true);
     setError(null);
+    onSent?.();
     try {
       const missingSecrets: [string, string][] = [];
       for (const [name, value] of Object.entries(secrets))

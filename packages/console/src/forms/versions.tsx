@@ -80,6 +80,39 @@ function summaryOf(differences: readonly EntryDifference[] | ApiError | undefine
   return [...differences.slice(0, DIFFERENCES_MAX).map(differenceText), ...(more > 0 ? [t.moreChanges(more)] : [])];
 }
 
+interface LineProperties {
+  readonly revision: ConfigurationRevision;
+  readonly differences: readonly EntryDifference[] | ApiError | undefined;
+}
+
+const VersionLine = ({ revision: { version, by, at, reason }, differences }: LineProperties) => (
+  <p class="subject">
+    <b>{[texts().configuration.versionLine(version), reason].filter(Boolean).join(' · ')}</b>
+    <small>
+      {moment(at, minuteMs.value)} · {by}
+    </small>
+    {summaryOf(differences).map((text) => (
+      <small key={text}>{text}</small>
+    ))}
+  </p>
+);
+
+/** Lists who changed what in the file after version `since`. */
+export function VersionsSince({ since, current }: { readonly since: number; readonly current: number }) {
+  const loaded = useLoaded<{ versions: ConfigurationRevision[] }>('configuration/versions', current);
+  const later =
+    loaded === null || loaded instanceof ApiError ? [] : loaded.versions.filter(({ version }) => version > since);
+  const differences = useDifferences(later.map(({ version }) => version));
+  if (loaded === null || loaded instanceof ApiError) return <Pending error={loaded} />;
+  return (
+    <>
+      {later.map((each) => (
+        <VersionLine key={each.version} revision={each} differences={differences[each.version]} />
+      ))}
+    </>
+  );
+}
+
 export function Versions({ current, take }: { readonly current: number; readonly take: (document: string) => void }) {
   const t = { ...texts().configuration, ...formTexts() };
   const loaded = useLoaded<{ versions: ConfigurationRevision[] }>('configuration/versions', current);
@@ -87,22 +120,14 @@ export function Versions({ current, take }: { readonly current: number; readonly
   const [length, setLength] = useState(PAGE_LENGTH);
   const [restored, setRestored] = useState<number | null>(null);
   const differences = useDifferences(all.slice(0, Math.min(length, all.length - 1)).map(({ version }) => version));
-  const rows = all.slice(0, length).map(({ version, by, at, reason }, index) => (
-    <li key={version} class="version">
-      <p class="subject">
-        <b>{[t.versionLine(version), reason].filter(Boolean).join(' · ')}</b>
-        <small>
-          {moment(at, minuteMs.value)} · {by}
-        </small>
-        {summaryOf(differences[version]).map((text) => (
-          <small key={text}>{text}</small>
-        ))}
-      </p>
-      <button type="button" class="quiet" onClick={() => documentAt(version).then(take)}>
+  const rows = all.slice(0, length).map((revision, index) => (
+    <li key={revision.version} class="version">
+      <VersionLine revision={revision} differences={differences[revision.version]} />
+      <button type="button" class="quiet" onClick={() => documentAt(revision.version).then(take)}>
         {t.take}
       </button>
       {index > 0 && mayConfigure() ? (
-        <button type="button" onClick={() => setRestored(version)}>
+        <button type="button" onClick={() => setRestored(revision.version)}>
           {t.restore}…
         </button>
       ) : null}

@@ -1,19 +1,18 @@
 /** The buttons for actions. */
 import type { StepAction } from '@nyx/contract';
-import { signal } from '@preact/signals';
 import { useId } from 'preact/hooks';
 import { liveStatus } from '../live.ts';
 import { type Act, actOfStep, isPermitted } from '../model/acts.ts';
 import { linkTo, panelAddress } from '../place.ts';
-import { session } from '../session.ts';
+import { dialogSignal, session } from '../session.ts';
 import { texts } from '../texts/index.ts';
 import { checkCommand, useQuery } from './queries.ts';
 
 /** The action whose confirmation dialog is open. */
-export const openAct = signal<Act | null>(null);
+export const openAct = dialogSignal<Act | null>(null);
 
 /** True while the recovery dialog is open. */
-export const isRecovering = signal(false);
+export const isRecovering = dialogSignal(false);
 
 const isOffered = (act: Act): boolean => isPermitted(act, session.value?.role);
 

@@ -1,7 +1,6 @@
 /** The buttons that open the configuration forms. Only administrators see them. */
 import type { StatusView } from '@nyx/contract';
-import { signal } from '@preact/signals';
-import { session } from '../session.ts';
+import { dialogSignal, session } from '../session.ts';
 import { texts } from '../texts/index.ts';
 
 /** The subject of a form. Without `id`, the form adds an entry. The ID of a constraint is its text. */
@@ -10,7 +9,7 @@ export type FormSubject =
   | { readonly noun: 'fence-device'; readonly id?: string }
   | { readonly noun: 'constraint'; readonly id?: string; readonly resource?: string };
 
-export const openForm = signal<FormSubject | null>(null);
+export const openForm = dialogSignal<FormSubject | null>(null);
 
 export const mayConfigure = (): boolean => session.value?.role === 'administrator';
 

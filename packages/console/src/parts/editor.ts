@@ -92,6 +92,8 @@ const LOOK = EditorView.theme({
   '.cm-line, .cm-deletedLine': { paddingLeft: '10ch', textIndent: '-10ch' },
   '.cm-changedText': { background: 'color-mix(in oklab, var(--good) 16%, transparent) !important' },
   '.cm-deletedText': { background: 'color-mix(in oklab, var(--bad) 16%, transparent) !important' },
+  // The colors of the syntax have too little contrast on those backgrounds.
+  '.cm-changedText, .cm-changedText *, .cm-deletedText': { color: 'var(--ink) !important' },
   '.cm-completionDetail': { float: 'right', marginLeft: '16px', fontStyle: 'normal', opacity: '0.75' },
   '.cm-completionInfo-left-narrow, .cm-completionInfo-right-narrow': {
     inset: '100% 0 auto !important',

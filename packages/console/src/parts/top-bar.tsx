@@ -4,13 +4,13 @@ import { signal } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
 import { seenMs } from '../live.ts';
 import { linkTo, place, SCREENS } from '../place.ts';
-import { session, signOut } from '../session.ts';
+import { dialogSignal, session, signOut } from '../session.ts';
 import { LANGUAGES, type Language, language, setLanguage, texts } from '../texts/index.ts';
 import { secondsOf } from '../texts/times.ts';
 import { displayedHealth } from './verdict-banner.tsx';
 
 /** True while the password dialog is open. */
-export const isChangingPassword = signal(false);
+export const isChangingPassword = dialogSignal(false);
 
 function Own() {
   const t = texts().page;

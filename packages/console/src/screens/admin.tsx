@@ -4,23 +4,32 @@ import type { SecretSummary, User } from '@nyx/contract';
 import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { removalTask, reportTask, secretTask, signOutTask, tokenTask, userTask } from '../forms/admin-tasks.tsx';
+import {
+  type Listed,
+  removalTask,
+  reportTask,
+  secretTask,
+  signOutTask,
+  tokenTask,
+  userTask,
+} from '../forms/admin-tasks.tsx';
 import { type Task, TaskDialog } from '../forms/task-dialog.tsx';
 import { minuteMs } from '../live.ts';
 import { Card, CardRow } from '../parts/card.tsx';
 import { useLatest } from '../parts/latest.ts';
-import { session } from '../session.ts';
+import { dialogSignal, session } from '../session.ts';
 import { adminTexts } from '../texts/admin.ts';
 import { texts } from '../texts/index.ts';
 import { moment } from '../texts/times.ts';
 import { AuditTrail } from './audit-trail.tsx';
 
-const openTask = signal<Task | null>(null);
-/** Rises with each completed task, so that the lists are loaded again. */
+const openTask = dialogSignal<Task | null>(null);
+/** Rises with each task that is completed or closed, so that the lists are loaded again. */
 const round = signal(0);
 
 function closeTask(): void {
   openTask.value = null;
+  round.value += 1;
 }
 
 const TaskButton = ({ task, words = task.verb }: { readonly task: Task; readonly words?: string }) => (
@@ -56,36 +65,38 @@ function userRow(user: User) {
       {isOwn ? null : (
         <div class="acts">
           <TaskButton task={userTask(user)} words={t.edit} />
-          <TaskButton task={signOutTask(name)} />
-          <TaskButton task={removalTask('users', name)} />
+          <TaskButton task={signOutTask(user)} />
+          <TaskButton task={removalTask('users', user)} />
         </div>
       )}
     </CardRow>
   );
 }
 
-function tokenRow({ name, user, role, expiresAt }: TokenSummary) {
+function tokenRow(token: TokenSummary) {
+  const { name, user, role, expiresAt } = token;
   const t = adminTexts();
   const end =
     expiresAt && (Date.parse(expiresAt) <= minuteMs.value ? t.expired : t.expires(moment(expiresAt, minuteMs.value)));
   return (
     <CardRow key={name} name={name} detail={joined(texts().health.roles[role], user, end ?? t.unlimited)}>
       <div class="acts">
-        <TaskButton task={removalTask('tokens', name)} />
+        <TaskButton task={removalTask('tokens', token)} />
       </div>
     </CardRow>
   );
 }
 
-function secretRow({ name, usedBy, missingOn }: SecretSummary) {
+function secretRow(secret: SecretSummary & Listed) {
+  const { name, usedBy, missingOn } = secret;
   const t = adminTexts();
   const users = usedBy.map(({ id }) => id).join(', ');
   return (
     <CardRow key={name} name={name} detail={users ? t.usedBy(users) : t.unused}>
       {missingOn.length > 0 ? <span data-tone="warn">{t.missingOn(missingOn.join(', '))}</span> : null}
       <div class="acts">
-        <TaskButton task={secretTask(name)} words={t.replace} />
-        {users ? null : <TaskButton task={removalTask('secrets', name)} />}
+        <TaskButton task={secretTask(secret)} words={t.replace} />
+        {users ? null : <TaskButton task={removalTask('secrets', secret)} />}
       </div>
     </CardRow>
   );

@@ -4,43 +4,22 @@
  */
 import type { CurrentConfiguration } from '@nyx/api/client';
 import type { ConfigurationPlan, EditableEntries, StatusView } from '@nyx/contract';
-import { signal } from '@preact/signals';
+import { printable } from '@nyx/foundation/printable';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { type Draft, editDraft, markSent, ownDraft, rebaseDraft } from '../draft.ts';
 import { type AppliedChange, ApplyForm, ChangeResult, Pending, PlanView, useLoaded } from '../forms/review.tsx';
-import { Versions } from '../forms/versions.tsx';
+import { TaskDialog } from '../forms/task-dialog.tsx';
+import { Versions, VersionsSince } from '../forms/versions.tsx';
 import { FormButton, mayConfigure } from '../parts/edit-buttons.tsx';
 import { type Editor, openEditor } from '../parts/editor.ts';
 import { untilAnswered } from '../parts/queries.ts';
-import { ApiError, post, session } from '../session.ts';
+import { ApiError, post } from '../session.ts';
 import { formTexts } from '../texts/forms.ts';
 import { texts } from '../texts/index.ts';
 
 /** The delay between the last keystroke and the validation of the draft. */
 const PAUSE_MS = 500;
 const ORIGIN = '@console';
-
-interface Draft {
-  readonly text: string;
-  /** The configuration version that the draft is based on. */
-  readonly base: number;
-  /** The user who is editing the draft. */
-  readonly by: string | undefined;
-}
-
-/**
- * The configuration draft that has not been applied yet. It is kept when the user switches screens or has to sign in
- * again.
- */
-const kept = signal<Draft | null>(null);
-const ownDraft = (): Draft | null => (kept.value?.by === session.value?.name ? kept.value : null);
-
-function keep(text: string, { document, version }: CurrentConfiguration): void {
-  kept.value = text === document ? null : { text, base: ownDraft()?.base ?? version, by: session.value?.name };
-}
-
-addEventListener('beforeunload', (event) => {
-  if (ownDraft() !== null) event.preventDefault();
-});
 
 /**
  * Returns the dry run of the draft after a pause in typing, and `null` until then. Repeats the dry run after every
@@ -67,36 +46,80 @@ function usePlan(
   return plan;
 }
 
+/** The text of the file is not sanitized like the rest of a response. */
+const printableLine = (line: string): string => ' '.repeat(Math.max(0, line.search(/\S/))) + printable(line);
+
+interface MergeProperties {
+  readonly draft: Draft;
+  readonly isConfirmed: boolean;
+  readonly confirm: (isConfirmed: boolean) => void;
+}
+
+/** Says who has changed the file since the draft began, and asks before the draft overwrites any of that. */
+function MergeNotice({ draft: { mergedSince, base, conflicts }, isConfirmed, confirm }: MergeProperties) {
+  const t = texts().configuration;
+  if (mergedSince === null) return null;
+  return (
+    <div class="merge" data-tone={conflicts.length > 0 ? 'bad' : undefined}>
+      <p>{conflicts.length > 0 ? t.conflicting : t.merged}</p>
+      <VersionsSince since={mergedSince} current={base.version} />
+      {conflicts.map(({ lines, isDeletion }, index) => (
+        <figure key={index}>
+          <figcaption>{isDeletion ? t.theirDeletion : t.theirLines}</figcaption>
+          <pre>{lines.map(printableLine).join('\n')}</pre>
+        </figure>
+      ))}
+      {conflicts.length === 0 ? null : (
+        <label>
+          <input
+            type="checkbox"
+            checked={isConfirmed}
+            onChange={({ currentTarget }) => confirm(currentTarget.checked)}
+          />
+          {t.overwrite}
+        </label>
+      )}
+    </div>
+  );
+}
+
 interface FollowsProperties {
   readonly draft: Draft | null;
-  /** The current configuration version. */
-  readonly version: number | undefined;
   readonly plan: ConfigurationPlan | ApiError | null;
   readonly revert: () => void;
 }
 
 /** Shows the actions that the draft would cause, and the buttons to apply or discard it. */
-function Follows({ draft, version, plan, revert }: FollowsProperties) {
+function Follows({ draft, plan, revert }: FollowsProperties) {
   const t = texts().configuration;
   const [result, setResult] = useState<AppliedChange | null>(null);
+  // A confirmation covers only the conflicts that the user has seen.
+  const [confirmed, setConfirmed] = useState<Draft['conflicts']>([]);
   useEffect(() => {
     if (draft !== null) setResult(null);
   }, [draft?.text]);
-  const ready = plan instanceof ApiError ? null : plan;
+  const isConfirmed = draft?.conflicts.every((each) => confirmed.includes(each)) ?? false;
+  const isReady = draft && isConfirmed && !(plan instanceof ApiError) && plan?.consequences;
   const preview = plan === null || plan instanceof ApiError ? <Pending error={plan} /> : <PlanView plan={plan} />;
   return (
     <section class="follows" aria-live="polite">
       <h2>{formTexts().draft}</h2>
       {result ? <ChangeResult result={result} /> : null}
-      {draft ? null : <p class="muted">{t.noChange}</p>}
-      {draft && version !== undefined && draft.base !== version ? (
-        <p class="refusal">{t.overtaken(draft.base)}</p>
-      ) : null}
+      {draft ? (
+        <MergeNotice
+          draft={draft}
+          isConfirmed={isConfirmed}
+          confirm={(is) => setConfirmed(is ? draft.conflicts : [])}
+        />
+      ) : (
+        <p class="muted">{t.noChange}</p>
+      )}
       {draft && mayConfigure() ? preview : null}
       {mayConfigure() ? (
         <ApplyForm
-          change={draft && ready?.consequences ? { document: draft.text, origin: ORIGIN, base: ready.version } : null}
+          change={isReady ? { document: draft.text, origin: ORIGIN, base: draft.base.version } : null}
           command="nyxctl config edit"
+          onSent={() => draft && markSent(draft)}
           onApplied={setResult}
         >
           {draft ? (
@@ -120,12 +143,11 @@ function useEditor(current: CurrentConfiguration | null) {
   useEffect(() => {
     if (!current || !place.current) return;
     shown.current = current;
-    const text = ownDraft()?.text ?? current.document;
-    keep(text, current);
+    const text = rebaseDraft(current);
     if (editor.current) editor.current.rebase(current.document, text);
     else
       editor.current = openEditor(place.current, current.document, text, (typed) =>
-        keep(typed, shown.current ?? current),
+        editDraft(typed, shown.current ?? current),
       );
   }, [current]);
   useEffect(() => () => editor.current?.close(), []);
@@ -153,6 +175,11 @@ export function ConfigurationScreen({ status }: { readonly status: StatusView })
   useEffect(() => {
     editor.current?.mark(plan === null || plan instanceof ApiError ? [] : plan.check.problems);
   }, [plan, current]);
+  const [replacement, setReplacement] = useState<string | null>(null);
+  const take = (document: string): void => {
+    editor.current?.replace(document);
+    place.current?.scrollIntoView({ block: 'center' });
+  };
   return (
     <>
       <header class="screen-head">
@@ -165,20 +192,15 @@ export function ConfigurationScreen({ status }: { readonly status: StatusView })
           <div class="editor" ref={place} />
           <p class="hint">{t.keys}</p>
         </div>
-        <Follows
-          draft={draft}
-          version={current?.version}
-          plan={plan}
-          revert={() => editor.current?.replace(current?.document ?? '')}
-        />
+        <Follows draft={draft} plan={plan} revert={() => editor.current?.replace(current?.document ?? '')} />
       </div>
-      <Versions
-        current={version}
-        take={(document) => {
-          editor.current?.replace(document);
-          place.current?.scrollIntoView({ block: 'center' });
-        }}
-      />
+      <Versions current={version} take={draft ? setReplacement : take} />
+      {replacement === null ? null : (
+        <TaskDialog
+          task={{ title: t.replaceTitle, detail: t.replaceDetail, verb: t.take, run: async () => take(replacement) }}
+          onClose={() => setReplacement(null)}
+        />
+      )}
     </>
   );
 }

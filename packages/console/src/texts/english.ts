@@ -245,8 +245,14 @@ export const english = {
     current: (version: number, by: string) => `Version ${version}, by ${by}`,
     noChange: 'This is the current configuration.',
     apply: 'Apply',
-    overtaken: (base: number) =>
-      `This draft is based on version ${base}. Applying it would undo the changes made since then.`,
+    merged: 'The file has changed while you were editing. Your draft and its preview now include these changes:',
+    conflicting:
+      'The file has changed while you were editing, also in lines that you edited. There, your draft kept your text.',
+    theirLines: 'Your draft would overwrite:',
+    theirDeletion: 'Your draft would undo the deletion of:',
+    overwrite: 'Overwrite these changes',
+    replaceTitle: 'Replace your draft?',
+    replaceDetail: 'The editor has changes that you have not applied.',
     revert: 'Discard changes',
     add: 'Add',
     edit: 'Edit',

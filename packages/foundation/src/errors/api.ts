@@ -56,6 +56,10 @@ export const API_ERRORS = {
     meaning: 'A user with this name already exists, with another password or role.',
     remedy: 'To change that user, run `nyxctl user password NAME` or `nyxctl user role NAME ROLE`.',
   },
+  NYX_API_OBJECT_CHANGED: {
+    meaning: 'The user, token or secret no longer has the revision that the request names, so nothing was changed.',
+    remedy: 'Check the current list, and repeat your change if it is still needed.',
+  },
   NYX_API_TOKEN_EXISTS: {
     meaning: 'The cluster already has an API token with this name.',
     remedy: 'Choose another name, or revoke the old token first: [[nyxctl token remove NAME]]',
