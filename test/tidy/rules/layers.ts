@@ -18,7 +18,7 @@ const LAYERS: Readonly<Record<string, string>> = {
   'packages/crm/src/dc': 'planning fencing alerts *',
   'packages/scheduler/src': `model rules plan history settings cib compile observe replay.ts
     place sequence postpone.ts schedule.ts simulate explain index.ts`,
-  'packages/crm/src/member': 'alerts fencing witness * checkpoint reporting',
+  'packages/crm/src/member': 'alerts fencing witness * databases checkpoint reporting',
 };
 
 /** Returns the entry of `directory` that contains `path`, and its position in the table: -1 if it is not listed. */

@@ -1,7 +1,7 @@
 /** Prepares a host for Redis as Debian packages it. Clients and the replica share one password. */
 import { existsSync } from 'node:fs';
 import { glob, stat } from 'node:fs/promises';
-import { type RedisConfig, readRedisConfig, redisPaths } from '@nyx/agents/redis-config';
+import { type RedisConfig, readRedisConfig, redisPaths } from '@nyx/agents';
 import { marked, NyxError } from '@nyx/foundation';
 import type { DatabaseSetup, SetupHost } from './database-setup.ts';
 

@@ -244,18 +244,22 @@ class Manager implements RunningManager {
     });
     const onProblems = this.reportProblems.bind(this, SETTINGS_SOURCE);
     this.#localSync = new LocalSync({ ...options, self: identity.name, file: this.#localFile, settings, onProblems });
-    this.#alerts = new Alerts({
-      sender: options.alerts,
-      resolveSecret: options.resolveSecret,
-      configured: () => this.#core.configuration?.alerts ?? null,
-      onDelivered: (alert, seq) => feed({ type: 'alert-delivered', alert, seq }),
-      onDeliveryError: (reason) => this.reportProblems('alerts', undeliveredAlerts(identity.name, reason)),
-      wallClock: options.wallClock,
-      log: options.log,
-    });
+    this.#alerts = this.#makeAlerts(options, identity.name);
     this.#coolDown = keepWarm(() => this.#core.warmUpPlanner());
     options.network.onImpairment((failure) => feed({ type: 'network-failure', failure }));
     options.replication.onChange((copies) => feed({ type: 'copies', copies }));
+  }
+
+  #makeAlerts({ alerts, resolveSecret, wallClock, log }: ManagerOptions, self: string): Alerts {
+    return new Alerts({
+      sender: alerts,
+      resolveSecret,
+      configured: () => this.#core.configuration?.alerts ?? null,
+      onDelivered: (alert, seq) => this.#feed({ type: 'alert-delivered', alert, seq }),
+      onDeliveryError: (reason) => this.reportProblems('alerts', undeliveredAlerts(self, reason)),
+      wallClock,
+      log,
+    });
   }
 
   async begin(): Promise<void> {

@@ -9,7 +9,7 @@ const POLL_MS = 20;
 const CLIENTS_GRACE_MS = 1000;
 
 /**
- * Closes the connection to the primary at once. STOP SLAVE would first spend a second on the attempt to take leave of
+ * Closes the connection to the primary at once. STOP SLAVE would first spend a second on the attempt to disconnect from
  * a primary that has lost power. The thread is still listed for that time.
  */
 export async function stopReceiving(session: MariadbSession, signal: AbortSignal): Promise<void> {

@@ -50,8 +50,8 @@ export async function copyPrimary(
 
   // The server names its relay logs after the PID file.
   const [socket, pidFile] = [join(directory, 'copy.sock'), join(directory, basename(settings.pid))];
-  const isolated = [`--socket=${socket}`, `--pid-file=${pidFile}`, '--skip-networking', '--event-scheduler=OFF'];
-  const words = serverWords(settings, [...files, ...isolated, '--max-allowed-packet=1G']);
+  const offline = [`--socket=${socket}`, `--pid-file=${pidFile}`, '--skip-networking', '--event-scheduler=OFF'];
+  const words = serverWords(settings, [...files, ...offline, '--max-allowed-packet=1G']);
   const server = new ClientProgram({ user: 'mysql', words });
   const du = { words: ['sh', '-c', 'du -sb "$0" || true', directory] };
   const report = (): void =>

@@ -94,7 +94,7 @@ class MariadbServer implements DatabaseServer {
     return this.#session.ask(LOOK, signal).catch(() => this.#session.ask(LOOK, signal));
   }
 
-  /** The server writes the PID file at each start, and creates the index anew whenever it discards its relay logs. */
+  /** The server writes the PID file at each start, and creates a new index whenever it discards its relay logs. */
   async #runOf({ relayIndex, Relay_Log_File }: Row): Promise<string> {
     const index =
       Relay_Log_File && resolve(this.#settings.datadir, relayIndex ?? Relay_Log_File.replace(/\d+$/, 'index'));

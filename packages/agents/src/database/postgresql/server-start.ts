@@ -1,9 +1,9 @@
 /** Starts the server as a standby, whatever it was before. A crashed primary then recovers without writing any WAL. */
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { t } from '@nyx/foundation';
 import { pollUntil } from '../../builtin/builtin-agent.ts';
+import { readProcessStrings } from '../../host/host-files.ts';
 import { readKernelFile, readKernelLink } from '../../host/kernel-files.ts';
 import { sendSignal } from '../../host/process-identity.ts';
 import { asUser } from '../client-programs.ts';
@@ -45,7 +45,8 @@ file=postgresql.auto.conf; : >>$file
 text=$(sed -E '/^\\s*synchronous_standby_names\\b/Id; s/^\\s*primary_conninfo\\b/#&/I' $file; echo "$2")
 [ "$text" = "$(cat $file)" ] || { printf '%s\\n' "$text" >$file.nyx; sync $file.nyx; mv $file.nyx $file; }`;
 
-const titleOf = (pid: number): Promise<string> => readFile(`/proc/${pid}/cmdline`, 'utf8').catch(() => '');
+const titleOf = async (pid: number): Promise<string> =>
+  (await readProcessStrings(pid, 'cmdline').catch(() => [])).join(' ');
 
 export interface Limit {
   readonly name: string;

@@ -135,8 +135,9 @@ export class RedisServer implements DatabaseServer {
 
   /** From the start of a full resynchronization until its copy is on disk, or forever if Redis could not load it. */
   async #isResynchronizing(info: RedisInfo): Promise<boolean> {
-    const { master_sync_in_progress, loading, aof_rewrite_scheduled, aof_enabled, aof_rewrite_in_progress } = info;
-    if ([master_sync_in_progress, loading, aof_rewrite_scheduled].includes('1') || aof_enabled === '0') return true;
+    const { loading, aof_rewrite_scheduled, aof_enabled, aof_rewrite_in_progress } = info;
+    if ([info.master_sync_in_progress, loading, aof_rewrite_scheduled].includes('1') || aof_enabled === '0')
+      return true;
     return aof_rewrite_in_progress === '1' && (await fileStatus((await this.#paths()).firstAppendFile)) !== null;
   }
 

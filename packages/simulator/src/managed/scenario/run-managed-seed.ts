@@ -204,13 +204,9 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
   onTrace?.(cluster.terms.document);
   let violation: ManagedRunResult['violation'] = null;
   try {
-    if (
-      !scenario.terms.shape &&
-      !servers &&
-      random.stream('agents that write').chance(operators.knowsWitness ? 0.1 : 0.5)
-    ) {
+    const canWrite = !scenario.terms.shape && !servers;
+    if (canWrite && random.stream('agents that write').chance(operators.knowsWitness ? 0.1 : 0.5))
       writers.begin(scenario.firstBootsMs + scenario.faultPhaseMs + WRITES_AFTER_FAULTS_MS);
-    }
     runPhases(cluster, parts, nemesis, random.stream('boots'));
   } catch (error) {
     if (!(error instanceof Error)) throw error;

@@ -1,14 +1,21 @@
 /** Passes the records of a renamed resource on to its new name, and deletes those of a retired resource that has stopped. */
 
-import { type ClusterConfiguration, primitiveOf, replacementsBetween, topLevelOf, withoutNumber } from '@nyx/config';
+import {
+  type ClusterConfiguration,
+  databaseNamed,
+  primitiveOf,
+  replacementsBetween,
+  topLevelOf,
+  withoutNumber,
+} from '@nyx/config';
 import { recordRenames } from '../../reporting/record.ts';
 import { namesIn } from '../../rules/effective-configuration.ts';
 import { needsRecord } from '../../rules/removal.ts';
 import type { ClusterState, CommittedState } from '../../state/cluster-state.ts';
+import { updateRecords } from '../../state/databases.ts';
 import { clearFailures, type Instance, instanceRecord } from '../../state/instance.ts';
 import { forgetRetries } from '../../state/retries.ts';
 import type { ApplyContext } from '../context.ts';
-import { passOnDatabases } from '../nodes/database-reports.ts';
 
 /** Returns the name that a resource or instance has from now on, or `null` if it is gone. */
 type NewName = (name: string) => string | null;
@@ -78,5 +85,19 @@ function passOnPlacement(state: ClusterState, newName: NewName): void {
   for (const table of ['lastNode', 'lastPromoted'] as const) {
     const entries = Object.entries(state[table]);
     state[table] = Object.fromEntries(entries.flatMap(([old, node]) => passedOn(old, (name) => [name, node])));
+  }
+}
+
+/** Passes the records and reports on to renamed databases, and deletes those of removed ones. */
+function passOnDatabases(state: ClusterState, after: ClusterConfiguration, newName: NewName): void {
+  const passedOn = <Entry extends { readonly resource: string }>(entry: Entry): Entry | null => {
+    const resource = newName(entry.resource);
+    return resource !== null && databaseNamed(after, resource) ? { ...entry, resource } : null;
+  };
+  updateRecords(state, passedOn);
+  for (const node of state.nodes) {
+    const reports = node.databases?.flatMap((report) => passedOn(report) ?? []) ?? [];
+    if (reports.length > 0) node.databases = reports;
+    else delete node.databases;
   }
 }

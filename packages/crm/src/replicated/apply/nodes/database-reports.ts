@@ -3,7 +3,7 @@
  * a commit: it only withdraws permissions, and a state that has missed it derives it again from the next report.
  */
 
-import { type ClusterConfiguration, databaseNamed, replicatedDatabases } from '@nyx/config';
+import { databaseNamed, replicatedDatabases } from '@nyx/config';
 import type { DatabaseReport } from '../../messages/database-messages.ts';
 import { canBeFabricFenced } from '../../rules/access.ts';
 import {
@@ -101,22 +101,4 @@ export function doubtDatabases(
     const isStale = replica !== null && !members.includes(primary.node) && couldOutlive(replica.node);
     return { ...(isStale ? withoutCurrentReplica(record) : record), hold: hold === 'never' ? 'if-promoted' : hold };
   });
-}
-
-/** Passes the records and reports on to renamed databases, and deletes those of removed ones. */
-export function passOnDatabases(
-  state: ClusterState,
-  after: ClusterConfiguration,
-  newName: (name: string) => string | null,
-): void {
-  const passedOn = <Entry extends { readonly resource: string }>(entry: Entry): Entry | null => {
-    const resource = newName(entry.resource);
-    return resource !== null && databaseNamed(after, resource) ? { ...entry, resource } : null;
-  };
-  updateRecords(state, passedOn);
-  for (const node of state.nodes) {
-    const reports = node.databases?.flatMap((report) => passedOn(report) ?? []) ?? [];
-    if (reports.length > 0) node.databases = reports;
-    else delete node.databases;
-  }
 }
