@@ -87,7 +87,12 @@ const withoutLinks =
       'a survivor',
       ({ nodes, settled }) => settled && nodes.some(({ state }) => state === 'fenced'),
     );
-    return { repair: () => pair.dropPackets(roles[role], []) };
+    const repair = async (): Promise<void> => {
+      await pair.dropPackets(roles[role], []);
+      // A fence device leaves the host off.
+      for (const node of pair.nodes) if (!pair.host(node).isRunning) pair.powerOn(node);
+    };
+    return { repair };
   };
 
 /** Runs while the fault lasts, and repairs it. Returns what has happened. */
