@@ -36,6 +36,7 @@ export const MINUTES: Readonly<Record<string, number>> = {
   [inLab('recipes/recipes')]: 2,
   [inLab('failover/clones')]: 2,
   [inLab('operation/report')]: 2,
+  [inLab('operation/backup')]: 2,
   [inLab('packaging/package-metadata')]: 3,
   [inLab('systemd/unit-stops')]: 2,
   [inLab('operation/former-node')]: 2,

@@ -16,6 +16,7 @@ import { pathOf, sendProblem } from './http/problem.ts';
 import * as schemas from './http/schemas.ts';
 import { acknowledgmentRoutes } from './routes/acknowledgment-routes.ts';
 import { auditRoutes } from './routes/audit-routes.ts';
+import { backupRoutes } from './routes/backup-routes.ts';
 import { certificateRoutes } from './routes/certificate-routes.ts';
 import { configurationRoutes } from './routes/configuration-routes.ts';
 import { doctorRoutes } from './routes/doctor-routes.ts';
@@ -161,6 +162,7 @@ const ROUTE_PLUGINS = [
   sessionRoutes,
   userRoutes,
   auditRoutes,
+  backupRoutes,
   joiningRoutes,
   handoverRoutes,
 ];

@@ -22,6 +22,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   viewer: ROLES,
   operator: ['operator', 'administrator'],
   administrator: ['administrator'],
+  root: [],
 };
 
 const page = readFileSync(new URL('../../../docs/reference/api.md', import.meta.url), 'utf8');
@@ -34,6 +35,7 @@ const DOCUMENTED = [...page.matchAll(/^\| `([A-Z]+ \/[^`]*)` \| ([^|]*) \|/gm)]
     ['OPTIONS /healthz/:id', 'public'],
     ['OPTIONS /healthz/:id/:role', 'public'],
     ['GET /caller', 'authenticated'],
+    ['GET /api/v1/backup', 'root'],
   ]);
 
 const fixture = apiFixture();

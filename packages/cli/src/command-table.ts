@@ -195,7 +195,9 @@ export const COMMANDS: readonly TableSection[] = [
         join: state('join', 'Join this host to an existing cluster'),
       }),
       ...entriesOf(() => import('./commands/backup.ts'), {
-        backup: state('backup', 'Back up the configuration, cluster key and secrets'),
+        backup: state('backup', 'Back up the whole cluster into one file'),
+      }),
+      ...entriesOf(() => import('./commands/restore.ts'), {
         restore: state('restore', 'Restore this node from a backup'),
       }),
       ...entriesOf(() => import('./commands/keygen.ts'), {

@@ -118,7 +118,8 @@ beforeAll(async () => {
   writeFileSync(join(fixture.directory, 'new.yaml'), `${initial}defaults: { stickiness: 5 }\n`);
   await Promise.all([cluster.boot('alpha'), cluster.boot('beta')]);
   await until(() => manager().status().settled && cluster.placesOf('web').length === 1);
-  await fixture.startApi({ service: manager(), tls: () => ({ hosts: ['127.0.0.1'], port: 0 }) });
+  const collectBackup = async () => ({ state: manager().savedCluster(), hosts: {} });
+  await fixture.startApi({ service: manager(), collectBackup, tls: () => ({ hosts: ['127.0.0.1'], port: 0 }) });
 }, 120_000);
 
 afterAll(async () => {

@@ -110,6 +110,7 @@ export { type Replacements, replacementsBetween } from './model/replacements.ts'
 export type { ReplicatedDisk } from './model/replicated-disks.ts';
 export {
   DRBD_AGENT,
+  DRBD_SYSCTL_FILE,
   drbdHandlerRemedy,
   drbdPoliciesIn,
   PACEMAKER_DRBD_HANDLERS,

@@ -67,4 +67,5 @@ export { messageOf, type StoredEntry } from './reporting/catalog.ts';
 export { renderPhrase } from './reporting/phrases.ts';
 export { withVerdict } from './status/verdict/verdict.ts';
 export { whatIfQuestion } from './status/witness-what-if.ts';
+export { restoredLog, type SavedCluster, savedCluster } from './storage/saved-cluster.ts';
 export { type LogWrite, StateLog } from './storage/state-log.ts';

@@ -37,7 +37,7 @@ import { assert, isNyxError, type Log, toEnglish, within } from '@nyx/foundation
 import { connectRing, type Registry, type RingClient } from '@nyx/membership/client';
 import { keyDigest, RETIRED_KEYS_NAME, readKeyFile } from '@nyx/membership/key-file';
 import { GroupSurvey } from '@nyx/membership/survey';
-import { SharedSecrets } from '@nyx/secrets';
+import { SharedSecrets, versionsFileIn } from '@nyx/secrets';
 import { cryptographicRandom, monotonicClock, wallClock } from './clocks.ts';
 import { layOutPrograms } from './cluster-programs.ts';
 import type { DaemonOptions } from './command-line.ts';
@@ -63,6 +63,7 @@ import { NetworkEvidence } from './network/network-evidence.ts';
 import { shareAddresses } from './network/share-addresses.ts';
 import { createReport } from './report/report-download.ts';
 import { ResourceLogs } from './resource-logs.ts';
+import { shareBackup } from './share-backup.ts';
 import { MANAGER_EXIT_STATUS, MANAGER_SUPERVISION_NAME } from './supervision/manager-child.ts';
 
 /**
@@ -156,7 +157,7 @@ const shareSecrets = async (
 ): Promise<SharedSecrets> =>
   SharedSecrets.open(await ring.join('nyx.secrets'), {
     directory: options.secretsDirectory,
-    versionsFile: join(options.stateDirectory, 'secret-versions.json'),
+    versionsFile: versionsFileIn(options.stateDirectory),
     nodes: () => (manager()?.configuration() ?? local.configuration).nodes,
     uses: () => manager()?.secretUses() ?? null,
     onProblems: (problems) => manager()?.reportProblems('secrets', problems),
@@ -198,6 +199,7 @@ async function serveApi({
 }: ApiSources): Promise<StartedApi> {
   const { runDirectory, stateDirectory } = options;
   const examiner = await startDoctor({ ring, manager, agents, options, local, log });
+  const configuration = () => manager.configuration() ?? local.configuration;
   const api = await startApi({
     service: manager,
     onProblems: (problems) => manager.reportProblems('api', problems),
@@ -207,7 +209,8 @@ async function serveApi({
     createReport: (hours) => createReport(join(runDirectory, 'ring.sock'), hours),
     shareAuditTrail: auditSurvey(ring, log),
     askResourceLogs: await logs.share(ring, log),
-    askDrbdLayouts: await shareDrbdLayouts(ring, () => manager.configuration() ?? local.configuration, log),
+    askDrbdLayouts: await shareDrbdLayouts(ring, configuration, log),
+    collectBackup: await shareBackup({ ring, manager, configuration, directories: options, log }),
     equipment: equipmentOf({
       manager,
       agents: { ...agents, alerts: withConsoleLink(agents, local, () => manager) },

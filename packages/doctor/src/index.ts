@@ -5,7 +5,7 @@
 export { FINDING_KINDS } from './core/findings.ts';
 export { outageCost } from './core/outage-cost.ts';
 export type { HostCheckContext } from './io/collect-host-facts.ts';
-export { drbdFilesIn } from './io/drbd-handlers.ts';
+export { allDrbdPaths, drbdPathsOf } from './io/drbd-handlers.ts';
 export { examineAlone } from './io/examine-alone.ts';
 export { DOCTOR_GROUP, Examiner } from './io/examiner.ts';
 export { hostFiles } from './io/host-files.ts';

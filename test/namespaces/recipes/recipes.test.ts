@@ -73,7 +73,7 @@ async function setUpDatabase(site: HostSite, database: Database, pages: Share): 
   await database.setUp(pair);
   await addResources(site.first, await site.first.must('nyxctl config show'), page.documents.join('\n'));
   await pair.untilRedundant();
-  // A backup names the database's secret, also if it omits it.
+  // A backup has the database's secret, also if the configuration does not use it.
   expect(await pair.run(site.first.name, 'nyxctl backup /run/first.nyx-backup 2>&1')).toContain(database.id);
   return pair;
 }

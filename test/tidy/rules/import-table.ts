@@ -63,6 +63,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/import',
     '@nyx/config/joining',
     '@nyx/crm/planning',
+    '@nyx/crm/stored-cluster',
     '@nyx/config/redactor',
     '@nyx/contract/problems',
     '@nyx/contract/problem-kinds',

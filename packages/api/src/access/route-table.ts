@@ -2,7 +2,7 @@
  * Decides which remote clients may call each route.
  *
  * A viewer changes nothing but their own password. An operator directs the configured resources, but cannot choose the code
- * that runs, read a secret, or override fencing and quorum. Every other route needs an administrator.
+ * that runs, read a secret, or override fencing and quorum. Every other route needs an administrator, or root's socket.
  */
 
 import { describeRole, hasRole, type UserRole } from '@nyx/contract';
@@ -11,7 +11,7 @@ import { describePrincipal, type Principal } from './principal.ts';
 import { PUBLIC_ROUTES } from './public-routes.ts';
 
 /** The lowest role that may call a route, or the kind of credential that the route takes instead. */
-export type Access = UserRole | 'public' | 'authenticated' | 'invitation' | 'viewer or peer';
+export type Access = UserRole | 'public' | 'authenticated' | 'invitation' | 'viewer or peer' | 'root';
 
 export const ROUTE_TABLE: Readonly<Record<string, Access>> = {
   ...Object.fromEntries(PUBLIC_ROUTES.map((route) => [route, 'public'])),
@@ -123,6 +123,9 @@ export const ROUTE_TABLE: Readonly<Record<string, Access>> = {
   'PUT /api/v1/users/:name': 'administrator',
   'DELETE /api/v1/users/:name': 'administrator',
   'DELETE /api/v1/users/:name/sessions': 'administrator',
+
+  // The response has the password hashes, and the secrets and keys of all hosts.
+  'GET /api/v1/backup': 'root',
 };
 
 /** `pattern` is the path as it was registered, such as `/api/v1/nodes/:name/fence`. It must be in the table. */
@@ -136,6 +139,11 @@ export function accessOf(method: string, pattern: string): Access {
 export function authorize(principal: Principal, access: Access): void {
   const { role, credential } = principal;
   if (access === 'public' || access === 'authenticated') return;
+  if (access === 'root') {
+    throw new NyxError('NYX_API_FORBIDDEN', t`This request is accepted only on the local socket.`, {
+      remedy: t`Run the command as root on a node.`,
+    });
+  }
   if (access === 'invitation' || credential.kind === 'invitation') {
     if (access === credential.kind) return;
     const detail =

@@ -179,6 +179,8 @@ export interface ApiClient {
   resourceLog(id: string, query: ResourceLogQuery): Promise<ResourceLogListing>;
   /** Returns the DRBD resources in the files of each node that answers. */
   drbdLayouts(): Promise<{ node: string; layouts: DrbdLayout[] }[]>;
+  /** Returns the saved part of the state, and by node name the files of each host that answers. Only for the local socket. */
+  backupParts(): Promise<{ state: unknown; hosts: Record<string, unknown> }>;
   /** Replaces the cluster key on all nodes. May take up to a minute. */
   rotateKey(): Promise<RingReport>;
   /** Makes the node that serves the request reload keys, nodes and links from its files. */
@@ -444,11 +446,12 @@ function registryCalls(transport: Transport): Registry {
 /** The calls for data that each node keeps outside the replicated state. */
 const nodeDataCalls = (
   transport: Transport,
-): Pick<ApiClient, 'registry' | 'audit' | 'resourceLog' | 'drbdLayouts'> => ({
+): Pick<ApiClient, 'registry' | 'audit' | 'resourceLog' | 'drbdLayouts' | 'backupParts'> => ({
   registry: registryCalls(transport),
   audit: auditCalls(transport),
   resourceLog: (id, query) => askAllNodes(transport, `/api/v1/resources/${encodeURIComponent(id)}/logs`, query),
   drbdLayouts: () => listIn('nodes', askAllNodes(transport, '/api/v1/drbd/layouts', {})),
+  backupParts: () => askAllNodes(transport, '/api/v1/backup', {}),
 });
 
 const historyCalls = (

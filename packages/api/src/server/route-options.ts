@@ -37,6 +37,8 @@ export interface RouteOptions {
   readonly askResourceLogs?: (question: ResourceLogQuestion) => Promise<ReadonlyMap<number, ResourceLogPart>>;
   /** Returns the DRBD resources of the hosts that answer in time, by node ID. Never rejects. */
   readonly askDrbdLayouts?: () => Promise<ReadonlyMap<number, DrbdLayouts>>;
+  /** Returns the saved part of the state, and the private files of the hosts that answer in time. */
+  readonly collectBackup?: () => Promise<object>;
   /** Runs a step of a handover on all hosts, and returns the results that arrive in time, by node ID. Never rejects. */
   readonly askHosts?: (request: HostStepRequest) => Promise<ReadonlyMap<number, HostStepResult>>;
   /** Returns the archive of a support bundle for the last `hours`. Rejects with `NYX_API_REPORT_FAILED`. */

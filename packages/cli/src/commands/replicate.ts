@@ -10,7 +10,14 @@ import { hostname } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { type DocumentEdit, editDocument, placedPrimitives, readConfiguration, replicatedDisks } from '@nyx/config';
+import {
+  type DocumentEdit,
+  DRBD_SYSCTL_FILE,
+  editDocument,
+  placedPrimitives,
+  readConfiguration,
+  replicatedDisks,
+} from '@nyx/config';
 import type { StatusView } from '@nyx/contract';
 import { assert, marked, NyxError, shellWord, withoutDrbdSecret } from '@nyx/foundation';
 import { createDirectories, replaceFile } from '@nyx/foundation/files';
@@ -25,7 +32,6 @@ import { EXIT } from '../exit-code.ts';
 
 const RESOURCES = '/etc/drbd.d';
 const SUFFIX = '.res';
-const KERNEL_SETTINGS = '/etc/sysctl.d/nyx-replication.conf';
 const LOOK_EVERY_MS = 500;
 
 /** Returns a {@link DiskHost} for this host that announces each change before making it. */
@@ -57,10 +63,10 @@ const hostOf = (announce: (step: string) => void, sharedSecret: DiskHost['shared
   },
   async setKernel(setting, value) {
     const line = `${setting} = ${value}\n`;
-    const stored = await readFile(KERNEL_SETTINGS, 'utf8').catch(() => '# Written by nyxctl replicate.\n');
-    if (!stored.includes(line)) await replaceFile(KERNEL_SETTINGS, stored + line, { mode: 0o644 });
+    const stored = await readFile(DRBD_SYSCTL_FILE, 'utf8').catch(() => '# Written by nyxctl replicate.\n');
+    if (!stored.includes(line)) await replaceFile(DRBD_SYSCTL_FILE, stored + line, { mode: 0o644 });
     else if ((await this.ask('sysctl', [setting])) === line) return;
-    await this.run('sysctl', ['--quiet', `--load=${KERNEL_SETTINGS}`]);
+    await this.run('sysctl', ['--quiet', `--load=${DRBD_SYSCTL_FILE}`]);
   },
   pause: () => pause(LOOK_EVERY_MS),
 });

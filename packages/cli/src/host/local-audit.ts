@@ -10,8 +10,7 @@ import type { CommandContext } from '../command.ts';
 import { userName } from '../connection/connection.ts';
 
 async function recordOffline({ terminal }: CommandContext, action: LocalAction): Promise<void> {
-  const { STATE_DIRECTORY } = await import('./node-files.ts');
-  const directory = join(STATE_DIRECTORY, 'api');
+  const { API_DIRECTORY: directory } = await import('./node-files.ts');
   // A host that has never run a manager has no trail.
   if (!existsSync(directory)) return;
   const file = new AuditFile(join(directory, 'audit'), 'offline');

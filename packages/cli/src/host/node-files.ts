@@ -21,13 +21,16 @@ export const CONFIGURATION_FILE = '/etc/nyx/nyx.yaml';
 export const KEY_FILE = '/etc/nyx/cluster.key';
 export const STATE_DIRECTORY = '/var/lib/nyx';
 export const STATE_FILE = join(STATE_DIRECTORY, 'manager', 'state.log');
+export const API_DIRECTORY = join(STATE_DIRECTORY, 'api');
+export const OUTAGES_FILE = join(API_DIRECTORY, 'outages.json');
+export const HOST_DIRECTORIES = { secretsDirectory: SECRETS_DIRECTORY, stateDirectory: STATE_DIRECTORY };
 
 /** Shell command that removes a host's cluster configuration, key, secrets and state. */
 export const RESET_NODE_COMMAND = `systemctl stop nyxd; rm -rf ${CONFIGURATION_FILE} ${KEY_FILE} ${SECRETS_DIRECTORY} ${STATE_DIRECTORY}`;
 
 export interface FileToInstall {
   readonly path: string;
-  readonly text: string;
+  readonly text: string | Buffer;
 }
 
 /** Returns the files to install for the given secrets (name to value). */
@@ -75,7 +78,7 @@ async function adoptFile({ path, text }: FileToInstall): Promise<boolean> {
   const file = (await isOwnFile(path)) && (await openForUpdate(path).catch(() => null));
   if (!file) return false;
   try {
-    if (withoutLastBreak(await file.readFile('utf8')) !== withoutLastBreak(text)) return false;
+    if (withoutLastBreak(await file.readFile('utf8')) !== withoutLastBreak(String(text))) return false;
     await file.chmod(0o600);
     return true;
   } finally {
@@ -85,7 +88,8 @@ async function adoptFile({ path, text }: FileToInstall): Promise<boolean> {
 
 async function installFile({ path, text }: FileToInstall): Promise<void> {
   try {
-    await (path.startsWith(SECRETS_DIRECTORY) ? ensureOwnDirectory : createDirectories)(dirname(path));
+    const isPrivate = path.startsWith(SECRETS_DIRECTORY) || dirname(path).startsWith(`${STATE_DIRECTORY}/`);
+    await (isPrivate ? ensureOwnDirectory : createDirectories)(dirname(path));
     await createFile(path, text);
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code !== 'EEXIST') {

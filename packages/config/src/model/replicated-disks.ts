@@ -6,6 +6,8 @@ import { placedPrimitives } from './effective-meta.ts';
 import { unsupportedFeaturesOf } from './unsupported-drbd.ts';
 
 export const DRBD_AGENT = 'ocf:linbit:drbd';
+/** The file in which `nyxctl replicate` keeps the kernel settings that DRBD needs. */
+export const DRBD_SYSCTL_FILE = '/etc/sysctl.d/nyx-replication.conf';
 
 /** The handlers from drbd-utils that call Pacemaker's programs, and so do not work in a Nyx cluster. */
 export const PACEMAKER_DRBD_HANDLERS: readonly string[] = [

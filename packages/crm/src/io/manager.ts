@@ -57,6 +57,7 @@ import { nonMembers } from '../status/recovery-view.ts';
 import { secretUses } from '../status/secret-uses.ts';
 import { withRecoveryAdvice } from '../status/stranded-volumes.ts';
 import { whatIfQuestion } from '../status/witness-what-if.ts';
+import { type SavedCluster, savedCluster } from '../storage/saved-cluster.ts';
 import { watchAbsentKernels } from './absent-kernels.ts';
 import { type AdmissionHost, admitNode, previewAdmission } from './admit-node.ts';
 import { AgentPrograms } from './agent-programs.ts';
@@ -115,6 +116,8 @@ export interface RunningManager extends ClusterService {
   readonly ended: Promise<ManagerEnd>;
   /** Returns the committed configuration, or `null` before the cluster is bootstrapped. */
   configuration(): ClusterConfiguration | null;
+  /** Returns the part of the state that a backup has. It contains the password hashes. */
+  savedCluster(): SavedCluster;
   /** Runs a Pacemaker-compatible command for an agent (`docs/reference/agent-programs.md`). Never rejects. */
   answerProgram(call: ProgramCall): Promise<ProgramAnswer>;
   /** Records the result of a manual fence device test as a health check, on all members. */
@@ -488,6 +491,10 @@ class Manager implements RunningManager {
 
   configurationDocument(): { readonly version: number; readonly digest: string; readonly document: string } {
     return this.#core.configurationDocument();
+  }
+
+  savedCluster(): SavedCluster {
+    return savedCluster(this.#core.state);
   }
 
   #revisions(): readonly KeptDocument[] {

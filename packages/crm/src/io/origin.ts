@@ -29,7 +29,7 @@ export interface Origin {
   readonly store: StateStore;
   readonly recovered: ClusterState | null;
   readonly boot: string;
-  /** Present if this host was restored from the backup of a cluster with a witness. */
+  /** Present if 1.0.0-rc.5 restored this host, and the cluster has a witness. Later restores write a state log. */
   readonly witnessIdentity: string | undefined;
   /** The Nyx version of the ring process. Until that restarts, the node is not upgraded, even if this manager is. */
   readonly version: string;

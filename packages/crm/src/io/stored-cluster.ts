@@ -1,19 +1,24 @@
-/** Reads a manager's state log from another process, whether or not the manager is running. */
+/** Reads a manager's state log from another process, whether or not the manager is running, and builds that of a restore. */
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { JournalEntry } from '@nyx/contract';
-import { forPrograms } from '@nyx/foundation';
+import { forPrograms, NyxError } from '@nyx/foundation';
 import type { ClusterModel } from '@nyx/scheduler';
-import { readDocument } from '../environment.ts';
+import { readDocument, sha256 } from '../environment.ts';
 import { configurationOf } from '../replicated/apply/commands/changes.ts';
 import { reportingOf } from '../replicated/reporting/journal.ts';
+import type { ClusterState } from '../replicated/state/cluster-state.ts';
 import { documentRevisions, type KeptDocument } from '../replicated/state/document-revisions.ts';
+import { commitVersion } from '../replicated/state/lineage.ts';
 import { renderEntry } from '../reporting/catalog.ts';
 import { clusterModel } from '../scheduling/cluster-model.ts';
-import { readStateFile } from '../storage/state-file.ts';
+import { type Restoration, restoredLog, type SavedCluster, savedCluster } from '../storage/saved-cluster.ts';
+import { areaBytesFor, newStateFile, readStateFile } from '../storage/state-file.ts';
 import { StateLog, unreadable } from '../storage/state-log.ts';
 import { StateStore } from './state-store.ts';
+
+export { isSavedCluster, nothingSaved, type SavedCluster } from '../storage/saved-cluster.ts';
 
 export interface StoredCluster {
   /** The committed configuration. */
@@ -27,12 +32,36 @@ export interface StoredCluster {
   model(epochMs: number, quorate: boolean): ClusterModel;
 }
 
+async function readState(path: string): Promise<ClusterState> {
+  const { log } = readStateFile(await readFile(path), path);
+  const state = new StateLog().recover(log, path)?.state;
+  if (!state) throw unreadable(`${path} contains no state yet`);
+  return state;
+}
+
+/** Reads the part of the state in `directory` that a backup has. Rejects if there is no usable state of a cluster. */
+export async function readSavedCluster(directory: string): Promise<SavedCluster> {
+  const path = join(directory, 'state.log');
+  const state = await readState(path);
+  // A change is acknowledged before its commit is written.
+  for (const proposal of state.proposals) commitVersion(state, proposal, sha256);
+  if (state.committed.version === null) throw unreadable(`${path} contains no state yet`);
+  const saved = savedCluster(state);
+  return { ...saved, witnessIdentity: saved.witnessIdentity ?? state.proposals[0]?.witnessIdentity ?? null };
+}
+
+/** Returns the content of the state log of a restored host. Throws the refusal of `document` if that is invalid. */
+export function restoredStateFile(saved: SavedCluster, document: string, restoration: Restoration): Buffer {
+  const reading = readDocument(document, restoration.origin);
+  if (!reading.ok) throw new NyxError(reading.refusal.code, reading.refusal.message, reading.refusal);
+  const bytes = restoredLog(saved, reading, restoration);
+  return newStateFile({ generation: 0, areaBytes: areaBytesFor(bytes) }, bytes);
+}
+
 /** Reads the last state that was written to `directory`, and changes nothing. Rejects if there is no usable state. */
 export async function readStoredCluster(directory: string): Promise<StoredCluster> {
   const path = join(directory, 'state.log');
-  const { log } = readStateFile(await readFile(path), path);
-  const state = forPrograms(new StateLog().recover(log, path)?.state);
-  if (!state) throw unreadable(`${path} contains no state yet`);
+  const state = forPrograms(await readState(path));
   return {
     document: state.committed.document,
     events: reportingOf(state).journal.map(renderEntry),

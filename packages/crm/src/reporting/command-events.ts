@@ -37,6 +37,10 @@ export const COMMAND_EVENTS = {
     ({ node }) => t`the cluster was created from the configuration file of ${node}`,
     'configuration',
   ),
+  'cluster-restored': command<{ origin: string }>(
+    ({ origin }) => t`the cluster was restored from the backup in ${origin}`,
+    'configuration',
+  ),
   'configuration-changed': command<{ origin: string }>(
     ({ origin }) => t`the configuration was changed via ${origin}`,
     'configuration',

@@ -1,16 +1,10 @@
 /** Reads DRBD's files, and judges whether the handlers of the cluster's volumes work without Pacemaker (decision 0129). */
 import { readFile, stat } from 'node:fs/promises';
 import { setTimeout as delay } from 'node:timers/promises';
-import {
-  type ClusterConfiguration,
-  DRBD_AGENT,
-  PACEMAKER_DRBD_HANDLERS,
-  placedPrimitives,
-  replicatedDisks,
-} from '@nyx/config';
+import { type ClusterConfiguration, PACEMAKER_DRBD_HANDLERS, replicatedDisks } from '@nyx/config';
 import type { HostState } from '@nyx/contract';
 import type { RunningManager } from '@nyx/crm';
-import { drbdFilesIn } from '@nyx/doctor';
+import { allDrbdPaths } from '@nyx/doctor';
 import type { Log } from '@nyx/foundation';
 import type { DrbdWatch } from '../disk/drbd-watch.ts';
 import { unsupportedDrbd, unsupportedDrbdProblem } from '../disk/unsupported-drbd.ts';
@@ -26,12 +20,8 @@ const PACEMAKER_PROGRAM =
   /(?<![\w.-]|\/run\/nyx\/programs\/)((cibadmin|crmadmin|crm_(attribute|master|mon|node|resource)|stonith_admin)(?![\w./-])|(pcs|crm)(?=\s))/;
 
 export async function readDrbdFiles(configuration: ClusterConfiguration): Promise<DrbdFiles> {
-  const ownFiles = placedPrimitives(configuration).flatMap(({ primitive: { agent, parameters } }) =>
-    agent === DRBD_AGENT && typeof parameters.drbdconf === 'string' ? parameters.drbdconf : [],
-  );
   const files = new Map<string, string>();
-  for (const { path } of await drbdFilesIn('/etc', ownFiles))
-    files.set(path, await readFile(path, 'utf8').catch(() => ''));
+  for (const path of await allDrbdPaths(configuration)) files.set(path, await readFile(path, 'utf8').catch(() => ''));
   return files;
 }
 

@@ -1,7 +1,14 @@
 /** Finds Pacemaker's handlers and outdated host names in DRBD's configuration, whose syntax drbd.conf(5) describes. */
 import { glob, readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
-import { PACEMAKER_DRBD_HANDLERS } from '@nyx/config';
+import {
+  type ClusterConfiguration,
+  DRBD_AGENT,
+  DRBD_SYSCTL_FILE,
+  PACEMAKER_DRBD_HANDLERS,
+  placedPrimitives,
+  replicatedDisks,
+} from '@nyx/config';
 
 /** Returns each of Pacemaker's handlers once for each file that names it. */
 export const pacemakerHandlersIn = async (directory: string): Promise<{ path: string; handler: string }[]> =>
@@ -50,3 +57,15 @@ export async function drbdFilesIn(
   }
   return found;
 }
+
+/** Returns the paths of DRBD's files on this host, including those that the resources of the configuration name. */
+export async function allDrbdPaths(configuration: ClusterConfiguration): Promise<string[]> {
+  const ownFiles = placedPrimitives(configuration).flatMap(({ primitive: { agent, parameters } }) =>
+    agent === DRBD_AGENT && typeof parameters.drbdconf === 'string' ? parameters.drbdconf : [],
+  );
+  return (await drbdFilesIn('/etc', ownFiles)).map(({ path }) => path);
+}
+
+/** The files that a backup has: those of {@link allDrbdPaths} and the sysctl of `nyxctl replicate`, if the cluster has a volume. */
+export const drbdPathsOf = async (configuration: ClusterConfiguration): Promise<string[]> =>
+  replicatedDisks(configuration).length === 0 ? [] : [...(await allDrbdPaths(configuration)), DRBD_SYSCTL_FILE];

@@ -1,7 +1,7 @@
 /**
  * This node's secrets on disk: a file for each value, and the newest version of each secret that the node has heard of.
  *
- * The versions are in the state directory, so a host that is reset or restored claims none. They contain nothing that is
+ * The versions are in the state directory, so a host that is reset claims none. They contain nothing that is
  * derived from a value. A file that was changed by hand is recognized by its modification time.
  *
  * The values are also kept in memory, because fencing and the witness need them when the disk has failed.
@@ -133,6 +133,22 @@ export class SecretStore {
   refresh(): Promise<void> {
     return this.#enqueue(async () => {
       await this.#scan();
+      await this.#save(this.#known);
+    });
+  }
+
+  /** Durably records that the present files, or their absence, are these versions. */
+  adopt(versions: readonly SecretVersion[]): Promise<void> {
+    return this.#enqueue(async () => {
+      await this.#scan();
+      for (const version of versions) {
+        const modifiedMs = this.#modified.get(version.name) ?? null;
+        this.#known.set(version.name, {
+          ...version,
+          isApplied: version.isRemoved === (modifiedMs === null),
+          modifiedMs,
+        });
+      }
       await this.#save(this.#known);
     });
   }

@@ -22,7 +22,8 @@ function contentDigest(digest: Digest, { document, attributes, overrides, users,
 /** Commits a proposal, which becomes the head of the lineage. */
 export function commitVersion(state: ClusterState, proposal: Proposal, digest: Digest): ConfigurationVersion {
   const { committed } = state;
-  const sequence = versionOf(state) + 1;
+  // The first version of a restored cluster is already in its history, and follows that of the backup.
+  const sequence = Math.max(versionOf(state) + 1, committed.documentRevision?.version ?? 0);
   const predecessor = committed.version?.digest ?? '';
   const content = contentDigest(digest, proposal);
   const version: ConfigurationVersion = {

@@ -82,6 +82,7 @@
  *     logged service-down             an event log has an entry of that kind
  *     status 1 web stopped            the state of a resource as reported by a manager
  */
+import { savedCluster } from '@nyx/crm/core';
 import { assert } from '@nyx/foundation';
 import { Violation } from '../../checkers/checker.ts';
 import { SeededRandom } from '../../world/seeded-random.ts';
@@ -96,7 +97,7 @@ import { reloadRing, SLOW_TIMINGS, setTiming, shareStateDisks } from '../world/d
 import { DATA, type DocumentTerms, documentOf, nameOfNode, SERVICE_MEMBERS, WITNESS } from '../world/documents.ts';
 import { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
-import { type ReplacedHost, replaceHost } from '../world/replaced-host.ts';
+import { type ReplacedHost, replaceHost, restoreHost } from '../world/replaced-host.ts';
 import type { DiskCondition, StateDisk } from '../world/state-disk.ts';
 import { type RecordDamage, WITNESS_FAULTS } from '../world/witness-stores.ts';
 import { conditionOf } from './conditions.ts';
@@ -244,13 +245,15 @@ class ClusterScript {
     }
   }
 
-  /** The restored cluster has a history of its own, and so gets new checkers. Its hosts are off. */
+  /** The restored cluster has a lineage of its own, and so gets new checkers. Its hosts are off. */
   #restore(options: readonly string[]): void {
     const site = this.#present;
-    const witnessIdentity = site.hosts[0]?.disk.read()?.arbitration?.cluster;
+    const state = site.hosts[0]?.disk.read();
+    assert(state, 'the first host has no state to back up');
     this.#replace('all');
     this.#begin([...options, 'off'], site);
-    for (const host of this.#present.hosts) host.witnessIdentity = witnessIdentity;
+    for (const host of this.#present.hosts)
+      restoreHost(this.#present, host, savedCluster(state), new SeededRandom(host.name));
   }
 
   #hosts(word: string | undefined): readonly ManagedHost[] {

@@ -68,7 +68,7 @@ export interface ClusterTerms {
   readonly site?: Pick<ManagedCluster, 'queue' | 'witness'>;
 }
 
-const EPOCH_START_MS = Date.UTC(2026, 0, 1);
+export const EPOCH_START_MS = Date.UTC(2026, 0, 1);
 /** The range of times from a manager's start until it is connected to its ring daemon. */
 const MANAGER_START_MS = [150, 600] as const;
 const LOOK_MS = 500;

@@ -15,8 +15,6 @@ export class ManagedHost {
   readonly disk: StateDisk;
   /** The host's configuration file. Each starting manager reads its local settings from this file. */
   document: string;
-  /** The identity at the witness that `nyxctl restore` has left on the host. */
-  witnessIdentity: string | undefined;
   /** Turns the production environment into that of the Nyx release on this host. Read when a manager starts. */
   release = (environment: Environment): Environment => environment;
   /** The host's resources and agents since its last boot, or `null` while it is powered off. */

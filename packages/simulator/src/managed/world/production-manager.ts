@@ -4,8 +4,7 @@ import { type ClusterState, type Effects, type Environment, ManagerCore, setting
 import type { ManagedHost } from './managed-host.ts';
 
 export interface ManagerStart {
-  readonly host: Pick<ManagedHost, 'name' | 'document' | 'poweredSinceMs' | 'release' | 'checkpoint'> &
-    Partial<Pick<ManagedHost, 'witnessIdentity'>>;
+  readonly host: Pick<ManagedHost, 'name' | 'document' | 'poweredSinceMs' | 'release' | 'checkpoint'>;
   /** An ID that is unique to this manager process. */
   readonly startId: string;
   /** The state recovered from disk, or `null`. */
@@ -35,7 +34,7 @@ class StatusCachingCore extends ManagerCore {
 
 /** Returns the member's identity and the cluster's name, from the host's own configuration file. */
 export function membershipOf(
-  { name: hostName, document, poweredSinceMs, witnessIdentity }: Omit<ManagerStart['host'], 'release' | 'checkpoint'>,
+  { name: hostName, document, poweredSinceMs }: Omit<ManagerStart['host'], 'release' | 'checkpoint'>,
   environment: Environment,
 ): Pick<ConstructorParameters<typeof ManagerCore>[0], 'self' | 'cluster'> {
   const reading = environment.readDocument(document, CONFIGURATION_FILE);
@@ -54,7 +53,6 @@ export function membershipOf(
       twoNode: settings.quorum.twoNode,
       waitForAll: settings.quorum.waitForAll,
       ringPort: settings.ports.ring,
-      witnessIdentity,
     },
     cluster: settings.cluster,
   };

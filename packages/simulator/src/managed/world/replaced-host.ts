@@ -2,8 +2,10 @@
  * The old host of a replaced node. It has the node's name and its old disk, and shares the witness and the fence devices
  * with the cluster. It has a ring of its own, because the key rotation makes both sides discard each other's datagrams.
  */
+import { cachingEnvironment, restoredLog, type SavedCluster } from '@nyx/crm/core';
+import { assert } from '@nyx/foundation';
 import type { SeededRandom } from '../../world/seeded-random.ts';
-import { ManagedCluster } from './managed-cluster.ts';
+import { EPOCH_START_MS, ManagedCluster } from './managed-cluster.ts';
 import type { ManagedHost } from './managed-host.ts';
 import { StateDisk } from './state-disk.ts';
 
@@ -37,4 +39,17 @@ export function replaceHost(cluster: ManagedCluster, host: ManagedHost, random: 
   host.ring.disk.reservedRingSeq = 0;
   cluster.say(`${host.name} has a new host`);
   return old;
+}
+
+/** Writes the state log that `nyxctl restore` leaves on a host, which must be off. */
+export function restoreHost(
+  cluster: ManagedCluster,
+  host: ManagedHost,
+  saved: SavedCluster,
+  random: SeededRandom,
+): void {
+  const reading = cachingEnvironment().readDocument(host.document, 'the backup');
+  assert(reading.ok, 'the backup must have a valid configuration');
+  const restoration = { id: String(random.unit()), node: host.name, by: 'root', origin: 'stdin' };
+  host.disk.install(restoredLog(saved, reading, { ...restoration, epochMs: EPOCH_START_MS + cluster.queue.nowMs }));
 }

@@ -122,6 +122,12 @@ export class StateDisk {
     this.#length = other.#length;
   }
 
+  /** Replaces the contents with a whole log. */
+  install(log: Buffer): void {
+    this.#bytes = Buffer.from(log);
+    this.#length = log.length;
+  }
+
   #putPart({ bytes, atByte }: LogWrite): void {
     this.#put({ bytes: bytes.subarray(0, this.#random.between(0, bytes.length)), atByte });
   }
