@@ -47,7 +47,7 @@ import { QueryWorker, rejectIfInvalid } from '../query-worker/index.ts';
 import { nameOfId } from '../replicated/apply/names.ts';
 import type { PacemakerHandler } from '../replicated/messages/agent-messages.ts';
 import { guarded } from '../replicated/reporting/guard.ts';
-import { entriesAfter, reportingOf } from '../replicated/reporting/journal.ts';
+import { entriesAfter, eventsWithOutages, reportingOf } from '../replicated/reporting/journal.ts';
 import { goneNames } from '../replicated/state/cluster-state.ts';
 import { documentRevisions, type KeptDocument } from '../replicated/state/document-revisions.ts';
 import { renderEntry } from '../reporting/catalog.ts';
@@ -494,7 +494,7 @@ class Manager implements RunningManager {
   }
 
   savedCluster(): SavedCluster {
-    return savedCluster(this.#core.state);
+    return savedCluster(this.#core.state, eventsWithOutages(this.#core.state));
   }
 
   #revisions(): readonly KeptDocument[] {

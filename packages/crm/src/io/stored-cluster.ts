@@ -7,7 +7,7 @@ import { forPrograms, NyxError } from '@nyx/foundation';
 import type { ClusterModel } from '@nyx/scheduler';
 import { readDocument, sha256 } from '../environment.ts';
 import { configurationOf } from '../replicated/apply/commands/changes.ts';
-import { reportingOf } from '../replicated/reporting/journal.ts';
+import { eventsWithOutages, reportingOf } from '../replicated/reporting/journal.ts';
 import type { ClusterState } from '../replicated/state/cluster-state.ts';
 import { documentRevisions, type KeptDocument } from '../replicated/state/document-revisions.ts';
 import { commitVersion } from '../replicated/state/lineage.ts';
@@ -46,7 +46,7 @@ export async function readSavedCluster(directory: string): Promise<SavedCluster>
   // A change is acknowledged before its commit is written.
   for (const proposal of state.proposals) commitVersion(state, proposal, sha256);
   if (state.committed.version === null) throw unreadable(`${path} contains no state yet`);
-  const saved = savedCluster(state);
+  const saved = savedCluster(state, eventsWithOutages(state));
   return { ...saved, witnessIdentity: saved.witnessIdentity ?? state.proposals[0]?.witnessIdentity ?? null };
 }
 

@@ -10,7 +10,6 @@ import { Grants, StoredOverride, UserCredentials } from '@nyx/contract';
 import type { Static } from 'typebox';
 import { Value } from 'typebox/value';
 import type { DocumentReading } from '../replicated/apply/context.ts';
-import { appendEntry, reportingOf } from '../replicated/reporting/journal.ts';
 import { withHistory } from '../replicated/state/access-history.ts';
 import {
   AttributesByNode,
@@ -20,8 +19,7 @@ import {
   versionOf,
 } from '../replicated/state/cluster-state.ts';
 import { replaceDocument } from '../replicated/state/document-revisions.ts';
-import { isOutage, outagePeriodOf } from '../replicated/state/incidents.ts';
-import { ReportingData, sealed, withLatestEvents } from '../replicated/state/reporting-data.ts';
+import { ReportingData, withLatestEvents } from '../replicated/state/reporting-data.ts';
 import { isoTime } from '../replicated/state/writer.ts';
 import { Count, OneOf, ReadonlyFields, ReadonlyList, TextOrNull, withoutUnknownFields } from '../schema-parts.ts';
 import { StateLog } from './state-log.ts';
@@ -49,36 +47,21 @@ const SavedCluster = ReadonlyFields({
 });
 export type SavedCluster = Static<typeof SavedCluster>;
 
-/** Events are checked one by one when they are restored, like those of a state log. */
+/** An event may have fields of a later release, as in a state log. */
 export const isSavedCluster = (value: unknown): value is SavedCluster =>
-  Array.isArray(Object(value).events) &&
+  Value.Check(ReportingData.properties.journal, Object(value).events) &&
   Value.Check(withoutUnknownFields(SavedCluster), { ...Object(value), events: [] });
 
 const isSaved = (override: Static<typeof StoredOverride>): override is SavedOverride =>
   override.kind === 'stop' || override.kind === 'maintenance';
 
-/** Returns the events. An outage is logged only once its recovery has lasted, so the latest ones are added here. */
-function eventsOf(state: ClusterState): SavedCluster['events'] {
-  const { journal, incidents } = reportingOf(state);
-  const copy = { ...state, reporting: sealed({ ...reportingOf(state), journal: [...journal] }) };
-  for (const incident of incidents) {
-    const period = outagePeriodOf(incident);
-    const { service, causeSeq, endMs, endClusterMs = 0, downtimeMs, isEstimated } = period;
-    if (endMs === null || !isOutage(incident, period)) continue;
-    const parameters = { services: [service], periods: [period], downtimeMs, isEstimated };
-    const clusterMs = Math.max(endClusterMs, journal.at(-1)?.clusterMs ?? 0);
-    const draft = { code: 'outage-ended', parameters, resource: service, cause: causeSeq } as const;
-    appendEntry({ ...copy, clusterMs }, { by: state.dc ?? '', epochMs: endMs }, draft);
-  }
-  return reportingOf(copy).journal;
-}
-
-export function savedCluster(state: ClusterState): SavedCluster {
+/** `events` is the result of `eventsWithOutages`. */
+export function savedCluster(state: ClusterState, events: SavedCluster['events']): SavedCluster {
   const { document, documentRevision, earlierRevisions, users, grants, overrides, attributes } = state.committed;
   return {
     version: versionOf(state),
     history: { document, documentRevision, earlierRevisions },
-    events: eventsOf(state),
+    events,
     users,
     tokens: grants.tokens,
     overrides: overrides.filter(isSaved),
@@ -88,7 +71,7 @@ export function savedCluster(state: ClusterState): SavedCluster {
 }
 
 /** The saved part of a cluster of which only the configuration is known. */
-export const nothingSaved = (): SavedCluster => savedCluster(emptyState());
+export const nothingSaved = (): SavedCluster => savedCluster(emptyState(), []);
 
 type ValidReading = Extract<DocumentReading, { ok: true }>;
 
@@ -122,12 +105,11 @@ function restoredState(
   replaceDocument(state.committed, document, { version: saved.version + 1, at, origin, ...requester });
   // No alert is sent again for the old events.
   state.reporting = validReporting({ journal: saved.events, alertedSeq: Number.MAX_SAFE_INTEGER });
-  const { journal, lastSeq } = reportingOf(state);
-  const last = journal.at(-1);
+  const last = saved.events.at(-1);
   // Events that are close in cluster time form one incident, so the time since the backup counts.
   state.clusterMs = (last?.clusterMs ?? 0) + Math.max(0, epochMs - Date.parse(last?.at ?? at) || 0);
   // Among hosts without a cluster the highest revision wins, which is then the latest backup.
-  state.revision = lastSeq + 1;
+  state.revision = (last?.seq ?? 0) + 1;
   // No running cluster has seen a change of this author, so a merge with this state revokes nothing there.
   const clock = () => ({ [author]: 1 });
   const access = { users: saved.users, grants: { tokens: saved.tokens, invitations: [] } };
@@ -159,6 +141,6 @@ function restoredState(
 export function restoredLog(saved: SavedCluster, reading: ValidReading, restoration: Restoration): Buffer {
   const state = restoredState(saved, reading, restoration);
   const log = new StateLog();
-  log.journal(reportingOf(state).journal);
+  log.journal(saved.events);
   return log.rewritten(JSON.stringify(withLatestEvents(state, 0)));
 }

@@ -6,8 +6,9 @@ import type { JournalEntry } from '@nyx/contract';
 import { indexBy } from '@nyx/foundation';
 import { type ClusterEvent, kindOf, type StoredEntry } from '../../reporting/catalog.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
+import { isOutage, outagePeriodOf } from '../state/incidents.ts';
 import type { Bookmark, ReportingData } from '../state/reporting-data.ts';
-import { JOURNAL_MAX } from '../state/reporting-data.ts';
+import { JOURNAL_MAX, sealed } from '../state/reporting-data.ts';
 import type { Writer } from '../state/writer.ts';
 import { isoTime } from '../state/writer.ts';
 
@@ -43,6 +44,22 @@ export function appendEntry(state: ClusterState, writer: Writer, draft: EntryDra
   });
   if (journal.length > JOURNAL_MAX) journal.splice(0, journal.length - JOURNAL_MAX);
   return reporting.lastSeq;
+}
+
+/** Returns the events for a backup. An outage is logged only once its recovery has lasted, so the latest ones are added here. */
+export function eventsWithOutages(state: ClusterState): StoredEntry[] {
+  const { journal, incidents } = reportingOf(state);
+  const copy = { ...state, reporting: sealed({ ...reportingOf(state), journal: [...journal] }) };
+  for (const incident of incidents) {
+    const period = outagePeriodOf(incident);
+    const { service, causeSeq, endMs, endClusterMs = 0, downtimeMs, isEstimated } = period;
+    if (endMs === null || !isOutage(incident, period)) continue;
+    const parameters = { services: [service], periods: [period], downtimeMs, isEstimated };
+    const clusterMs = Math.max(endClusterMs, journal.at(-1)?.clusterMs ?? 0);
+    const draft = { code: 'outage-ended', parameters, resource: service, cause: causeSeq } as const;
+    appendEntry({ ...copy, clusterMs }, { by: state.dc ?? '', epochMs: endMs }, draft);
+  }
+  return reportingOf(copy).journal;
 }
 
 /** Returns how long before the cluster time `nowMs` the entry was logged. */

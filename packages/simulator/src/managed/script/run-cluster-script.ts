@@ -253,7 +253,7 @@ class ClusterScript {
     this.#replace('all');
     this.#begin([...options, 'off'], site);
     for (const host of this.#present.hosts)
-      restoreHost(this.#present, host, savedCluster(state), new SeededRandom(host.name));
+      restoreHost(this.#present, host, savedCluster(state, []), new SeededRandom(host.name));
   }
 
   #hosts(word: string | undefined): readonly ManagedHost[] {
