@@ -12,6 +12,7 @@ const ELSEWHERE = [
   ['The absent host may have newer DRBD data', DRBD_GUIDE, 'last-survivor-lost'],
   ['Split brain', DRBD_GUIDE, 'split-brain'],
   ['The remaining host cannot win', 'test/namespaces/witness/witness.test.ts', 'recover overrides the record'],
+  ['The last primary of a database', 'test/namespaces/recipes/databases/faults.ts', 'abandoned-primary'],
   ['A database replica', 'test/namespaces/recipes/databases/faults.ts', 'discarded-log'],
 ] as const;
 

@@ -117,6 +117,7 @@ export {
 export type { ReplicatedDisk } from './model/replicated-disks.ts';
 export {
   DRBD_AGENT,
+  DRBD_SYSCTL_FILE,
   drbdHandlerRemedy,
   drbdPoliciesIn,
   PACEMAKER_DRBD_HANDLERS,

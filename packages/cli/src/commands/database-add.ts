@@ -78,11 +78,11 @@ async function passwordOf(context: CommandContext, { document }: Current, name: 
 }
 
 /** Omits `--overwrite`, because the operator has agreed only to the loss of this host's data. */
-const commandForPeer = (given: readonly string[], options: GivenOptions): string =>
-  [
-    'nyxctl database add',
-    ...[...given, ...(options.has('name') ? ['--name', options.value('name') ?? ''] : [])].map(shellWord),
-  ].join(' ');
+function commandForPeer(given: readonly string[], options: GivenOptions): string {
+  const [kind, address] = given.map(shellWord);
+  const name = options.has('name') ? ` --name ${shellWord(options.value('name') ?? '')}` : '';
+  return `nyxctl database add ${kind} ${address}`.concat(name);
+}
 
 export const databaseAdd: Command = {
   argumentsUsage: 'KIND ADDRESS',

@@ -6,7 +6,7 @@ import type { DatabaseSetup, DatabaseSite, SetupHost } from './database-setup.ts
 const USER = 'postgres';
 const DEFAULT_PORT = 5432;
 const HEADING = '# Written by nyxctl database add.';
-const RULES_END = '# End of the rules of nyxctl database add.';
+const RULES_END = '# End of the rules of Nyx.';
 
 /** A server that Debian's tools know, and call a cluster. */
 interface Server {

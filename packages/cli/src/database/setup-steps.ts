@@ -11,7 +11,7 @@ import type { DatabaseSetup, DatabaseSite, SetupHost } from './database-setup.ts
 import { noteEdit, noteRemovals, readNotes, type SetupNote, sourceOf } from './setup-notes.ts';
 import { copyOn, databaseIn, followRebuild, watchStatus } from './watch-database.ts';
 
-const ORIGIN = 'nyxctl database add';
+const ORIGIN = 'the setup of a database';
 
 export interface Addition {
   readonly context: CommandContext;

@@ -80,7 +80,7 @@ export async function setUpDatabase(
   const { primary } = await pair.untilRedundant();
   await pair.run(primary, database.createTable);
   if (kind.mebibytes > 0) await pair.run(primary, database.grow(kind.mebibytes));
-  // A backup names the database's secret, also if it omits it.
+  // A backup has the database's secret, also if the configuration does not use it.
   expect(await pair.run(primary, 'nyxctl backup /run/first.nyx-backup 2>&1')).toContain(database.id);
   return pair;
 }

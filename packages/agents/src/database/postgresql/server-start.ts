@@ -43,7 +43,7 @@ if [ -e backup_label ]; then rm -f ${ORIGINAL_MARK}; elif [ ! -e standby.signal 
 : >standby.signal
 file=postgresql.auto.conf; : >>$file
 text=$(sed -E '/^\\s*synchronous_standby_names\\b/Id; s/^\\s*primary_conninfo\\b/#&/I' $file; echo "$2")
-[ "$text" = "$(cat $file)" ] || { printf '%s\\n' "$text" >$file.nyx; sync $file.nyx; mv $file.nyx $file; }`;
+[ "$text" = "$(cat $file)" ] || { printf '%s\\n' "$text" >"$file.nyx"; sync "$file.nyx"; mv "$file.nyx" "$file"; }`;
 
 const titleOf = async (pid: number): Promise<string> =>
   (await readProcessStrings(pid, 'cmdline').catch(() => [])).join(' ');
