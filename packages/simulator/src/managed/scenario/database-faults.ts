@@ -98,6 +98,11 @@ export class DatabaseFaults {
         cluster.boot(host);
       },
       [`an operator recovers ${host.name} alone`]: () => this.#recoverAlone(host, others, random.chance(0.3)),
+      [`${host.name} is off for a while, and an operator then recovers it alone`]: () => {
+        cluster.cutPower(host, 'injected fault');
+        this.#runFor(30_000);
+        this.#recoverAlone(host, others, random.chance(0.3));
+      },
     };
     const words = random.pick(Object.keys(faults));
     faults[words]?.();
