@@ -26,7 +26,7 @@ export const DATA_DISK = '/srv/database';
 
 /** With `timing: vm`, each takeover would take minutes. These timeouts still suit a busy machine. */
 const WITNESS_TIMING = `timing: { profile: default, suspicion-timeout: 4s, token-timeout: 5s, consensus-timeout: 5s }
-watchdog: { self-fencing: true, timeout: 20s }
+watchdog: { self-fencing: true, timeout: 25s }
 `;
 
 /** Returns the sections of the configuration. The witness runs on the client. */
