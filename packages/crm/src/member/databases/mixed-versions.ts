@@ -71,8 +71,22 @@ export const standbyAttributes = ({ database, peer }: MixedPair, isCurrent: bool
         setting(scoreAttribute(database, peer), isCurrent ? STANDBY_SCORE : null),
       ];
 
+/**
+ * Before it promotes, PostgreSQL's agent of level 1 waits for the timeline and position of every running copy, and yields
+ * to a higher one. `RESOURCE-outdated` already decides that, so this node always gives the lowest.
+ */
+const electionAttributes = ({ database, self }: MixedPair): AttributeChange[] =>
+  database.kind === 'postgresql'
+    ? [setting({ scope: 'private', owner: self, name: `lsn_location-${database.primitive}` }, '0#0')]
+    : [];
+
 /** Returns the attributes that this node's copy should have now. `hasLostPrimary`: it cannot replicate from a running one. */
-export function ownAttributes(pair: MixedPair, facts: DatabaseFacts, hasLostPrimary: boolean): AttributeChange[] {
+export const ownAttributes = (pair: MixedPair, facts: DatabaseFacts, hasLostPrimary: boolean): AttributeChange[] => [
+  ...electionAttributes(pair),
+  ...roleAttributes(pair, facts, hasLostPrimary),
+];
+
+function roleAttributes(pair: MixedPair, facts: DatabaseFacts, hasLostPrimary: boolean): AttributeChange[] {
   const { state, database, self } = pair;
   const score = (value: string | null) => setting(scoreAttribute(database, self), value);
   const isPostgresql = database.kind === 'postgresql';
