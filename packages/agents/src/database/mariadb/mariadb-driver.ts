@@ -212,6 +212,7 @@ export const mariadbDriver: DatabaseDriver = {
       ...['start', 'stop', 'promote', 'demote'].map((name) => action(name, 120)),
       action('monitor', 30, 5, 'Promoted'),
       action('monitor', 30, 2, 'Unpromoted'),
+      // The agent of the earlier release connects its replica when it is notified of a promotion.
       action('notify', 90),
       action('validate-all', 5),
     ],

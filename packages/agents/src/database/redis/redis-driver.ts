@@ -21,6 +21,8 @@ export const redisDriver: DatabaseDriver = {
       ...['start', 'stop', 'promote', 'demote'].map((name) => ({ ...ACTION, name, timeoutMs: 120_000 })),
       { ...ACTION, name: 'monitor', role: 'Promoted', intervalMs: 5000, timeoutMs: 60_000 },
       { ...ACTION, name: 'monitor', role: 'Unpromoted', intervalMs: 6000, timeoutMs: 60_000 },
+      // The agent of the earlier release connects its replica when it is notified of a promotion.
+      { ...ACTION, name: 'notify', timeoutMs: 90_000 },
     ],
   },
   open: ({ parameters }) => new RedisServer(parameters),
