@@ -143,6 +143,8 @@ const GOOD: readonly (InjectOptions & { method: 'GET' | 'POST' | 'PUT' | 'DELETE
   { method: 'POST', url: '/api/v1/recovery', payload: { confirm: ['nyx-secondary'] } },
   { method: 'POST', url: '/api/v1/recovery/local-data', payload: { resources: ['res_ip'], confirm: [] } },
   { method: 'POST', url: '/api/v1/resources/nyx-service/move', payload: { node: 'nyx-secondary' } },
+  { method: 'POST', url: '/api/v1/databases/res_ip/promote', payload: { node: 'nyx-secondary' } },
+  { method: 'POST', url: '/api/v1/databases/res_ip/rebuild', payload: { node: 'nyx-secondary' } },
   { method: 'POST', url: '/api/v1/resources/res_ip/cleanup' },
   { method: 'POST', url: '/api/v1/resources/res_ip/stop' },
   { method: 'POST', url: '/api/v1/resources/res_ip/start' },

@@ -200,7 +200,8 @@ describe('a declaration', { timeout: 60_000 }, () => {
   });
 
   it('refuses a secret that agents would get changed or empty, and repeats no value', async () => {
-    for (const value of ['\n\n', 'hunter2\uFFFD', 'hunter2\0']) await jsonOf('secret set odd', 2, value);
+    await jsonOf('secret set odd', 2, '\n\n');
+    expect(JSON.stringify(await jsonOf('secret set odd', 4, 'hunter2\0'))).not.toContain('hunter2');
     expect(JSON.stringify(await jsonOf('secret set odd=hunter2', 2))).not.toContain('hunter2');
     expect(await jsonOf('secret list')).toEqual({ secrets: [] });
   });

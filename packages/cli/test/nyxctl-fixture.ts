@@ -11,7 +11,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify, stripVTControlCharacters } from 'node:util';
 import { type StartApiOptions, type StartedApi, startApi } from '@nyx/api';
 import { CERTIFICATE_SOURCE, noRegistry, ScriptedCluster, scriptedEquipment, TEST_LISTENER } from '@nyx/api/testing';
-import { shellWord, silentLog, withoutCommandMarks } from '@nyx/foundation';
+import { decodeText, shellWord, silentLog, withoutCommandMarks } from '@nyx/foundation';
 import { nyxctl } from '../src/nyxctl.ts';
 import { plainStyles } from '../src/terminal/terminal.ts';
 
@@ -121,7 +121,7 @@ async function runBefore(
     columns: 80,
     isInteractive: false,
     isNoteInteractive: false,
-    askSecret: async () => (answers === null ? input : String(left.shift() ?? '')),
+    askSecret: async () => (answers === null ? decodeText(Buffer.from(input), 'stdin') : String(left.shift() ?? '')),
     ask: answers && (async () => String(left.shift() ?? '')),
     confirm:
       answers &&
