@@ -33,7 +33,10 @@ function refuseCredential(text: string): void {
 /** Sanitizing would turn such a character into a space, and the agent would get a value that the user did not see. */
 function refuseInvisible(setting: string): void {
   const found = firstLookAlike(/\p{Cf}/u.exec(setting)?.[0] ?? '');
-  if (found) throw new NyxError('NYX_CONFIG_LOOK_ALIKE', t`A value has an invisible character: ${found.name}.`, { remedy: t`Type the value again instead of pasting it.` });
+  if (found)
+    throw new NyxError('NYX_CONFIG_LOOK_ALIKE', t`A value has an invisible character: ${found.name}.`, {
+      remedy: t`Type the value again instead of pasting it.`,
+    });
 }
 
 function cleaned(value: unknown, mayBeSecret = false): unknown {
