@@ -19,18 +19,20 @@ export const DatabaseCopyStatus = Named('DatabaseCopyStatus', {
     Type.Literal('stopped', { description: "The replica's server is not running, or its node is offline." }),
     Type.Literal('unknown', { description: 'The cluster has no record of the copies yet.' }),
   ]),
-  hasData: Nullable(Type.Boolean({ description: 'Whether the node has database files. Null until it has reported.' })),
-  isEmpty: Type.Boolean({ description: 'The server runs, and has only what a new installation has.' }),
+  dataPresent: Nullable(
+    Type.Boolean({ description: 'Whether the node has database files. Null until it has reported.' }),
+  ),
+  empty: Type.Boolean({ description: 'The server runs, and has only what a new installation has.' }),
   description: Nullable(
     Type.String({ description: 'The position of the data, to compare two copies. Null while the replica is current.' }),
   ),
-  lagSeconds: Nullable(
+  lagMs: Nullable(
     Type.Number({ description: 'The age of the oldest change that a running replica knows of and has not applied.' }),
   ),
   error: Nullable(Type.String({ description: "Why the copy does not replicate, in the server's words." })),
   rebuild: Nullable(
     Type.Object({
-      isRunning: Type.Boolean(),
+      running: Type.Boolean(),
       copiedBytes: Type.Number(),
       totalBytes: Type.Number({ description: 'An estimate, or 0 before the copy has begun.' }),
       error: Nullable(Type.String({ description: 'Why the rebuild has failed.' })),

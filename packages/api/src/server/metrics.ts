@@ -270,7 +270,10 @@ function databaseMetrics({ databases }: StatusView): string[] {
       'nyx_database_replica_lag_seconds',
       'gauge',
       'The age of the oldest change that the replica has not applied; NaN while it does not replicate.',
-      replicas.map(({ labels, lagSeconds, error }) => [labels, (error === null ? lagSeconds : null) ?? Number.NaN]),
+      replicas.map(({ labels, lagMs, error }) => [
+        labels,
+        error === null && lagMs !== null ? lagMs / 1000 : Number.NaN,
+      ]),
     ),
   ];
 }

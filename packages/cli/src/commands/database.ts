@@ -41,9 +41,9 @@ export const databaseRebuild: Command = {
   },
 };
 
-function dataWords({ hasData, isEmpty, description }: DatabaseCopyStatus): string {
-  if (hasData === false) return 'no data';
-  if (isEmpty) return 'empty';
+function dataWords({ dataPresent, empty, description }: DatabaseCopyStatus): string {
+  if (dataPresent === false) return 'no data';
+  if (empty) return 'empty';
   return description === null ? 'its data is not described' : printableMessage(description);
 }
 

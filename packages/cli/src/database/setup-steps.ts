@@ -103,7 +103,7 @@ async function startPair({ context, options, site }: Addition, source: string): 
   const { name } = site;
   const hasReported = await watchStatus(context, options, (status) => {
     const database = status.databases?.find(({ resource }) => resource === name);
-    const isReady = database && status.settled && copyOn(database, source).hasData;
+    const isReady = database && status.settled && copyOn(database, source).dataPresent;
     return isReady ? null : 'starting the servers';
   });
   if (!hasReported) return EXIT.timedOut;
@@ -122,10 +122,9 @@ async function startPair({ context, options, site }: Addition, source: string): 
 }
 
 /** Whether the cluster already uses the copy, or is making it. */
-const isInService = ({ state, hasData, lagSeconds }: DatabaseCopyStatus): boolean =>
+const isInService = ({ state, dataPresent, lagMs }: DatabaseCopyStatus): boolean =>
   state === 'rebuilding' ||
-  (hasData === true &&
-    (state === 'primary' || state === 'current' || (state === 'catching-up' && lagSeconds !== null)));
+  (dataPresent === true && (state === 'primary' || state === 'current' || (state === 'catching-up' && lagMs !== null)));
 
 /** Prepares this host for a database that the cluster has. Resumes an interrupted setup, or gives a new host a copy. */
 export async function rejoin(addition: Addition, { configuration }: Current): Promise<Result> {

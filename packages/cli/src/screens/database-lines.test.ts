@@ -4,21 +4,21 @@ import { copyWords } from './database-lines.ts';
 
 const COPY = {
   node: 'beta',
-  hasData: true,
-  isEmpty: false,
+  dataPresent: true,
+  empty: false,
   description: null,
-  lagSeconds: 0,
+  lagMs: 0,
   error: null,
   rebuild: null,
 };
-const rebuild = { isRunning: true, copiedBytes: 5 << 20, totalBytes: 9 << 20, error: null, formerDirectory: null };
+const rebuild = { running: true, copiedBytes: 5 << 20, totalBytes: 9 << 20, error: null, formerDirectory: null };
 
 test.each<[string, Pick<DatabaseCopyStatus, 'state'> & Partial<DatabaseCopyStatus>]>([
   ['current', { state: 'current' }],
-  ['catching up, 7s behind', { state: 'catching-up', lagSeconds: 7 }],
+  ['catching up, 7s behind', { state: 'catching-up', lagMs: 7000 }],
   ['broken: access denied', { state: 'broken', error: 'access denied' }],
   ['copying, 5 of about 9 MiB', { state: 'rebuilding', rebuild }],
-  ['catching up, 5 MiB copied', { state: 'catching-up', rebuild: { ...rebuild, isRunning: false } }],
+  ['catching up, 5 MiB copied', { state: 'catching-up', rebuild: { ...rebuild, running: false } }],
 ])('a replica is shown as "%s"', (words, copy) => {
   expect(copyWords({ ...COPY, ...copy })).toBe(words);
 });

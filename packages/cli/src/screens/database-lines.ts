@@ -19,8 +19,8 @@ const WORDS: Readonly<Record<DatabaseCopyStatus['state'], string>> = {
 };
 
 /** Returns the state of a copy in a few words, with its progress, lag or error. */
-export function copyWords({ state, rebuild, lagSeconds, error }: DatabaseCopyStatus): string {
-  if (rebuild?.isRunning) {
+export function copyWords({ state, rebuild, lagMs, error }: DatabaseCopyStatus): string {
+  if (rebuild?.running) {
     const total = rebuild.totalBytes > rebuild.copiedBytes ? ` of about ${mebibytes(rebuild.totalBytes)}` : '';
     return `copying, ${mebibytes(rebuild.copiedBytes)}${total} MiB`;
   }
@@ -28,8 +28,8 @@ export function copyWords({ state, rebuild, lagSeconds, error }: DatabaseCopySta
   // Redis fetches its copy by itself, once its files have been set aside.
   const copied = state === 'catching-up' && rebuild && mebibytes(rebuild.copiedBytes);
   const words = copied ? `${WORDS[state]}, ${copied} MiB copied` : WORDS[state];
-  const hasLag = (state === 'catching-up' || state === 'current') && lagSeconds;
-  return hasLag ? `${words}, ${formatDuration(lagSeconds * 1000)} behind` : words;
+  const hasLag = (state === 'catching-up' || state === 'current') && lagMs;
+  return hasLag ? `${words}, ${formatDuration(lagMs)} behind` : words;
 }
 
 /** Returns the line about the replica of `resource`, or nothing unless that is a database with a primary on record. */

@@ -37,10 +37,10 @@ function statusOf(state: ClusterState, database: ReplicatedDatabase): DatabaseSt
     return {
       node,
       state: copyState(state, database, node),
-      hasData: last ? last.data !== null : null,
-      isEmpty: live?.isEmpty ?? false,
+      dataPresent: last ? last.data !== null : null,
+      empty: live?.isEmpty ?? false,
       description: last?.description ?? null,
-      lagSeconds: live?.role === 'replica' && live.link !== 'none' ? live.lagSeconds : null,
+      lagMs: live?.role === 'replica' && live.link !== 'none' ? Math.round(live.lagSeconds * 1000) : null,
       error: live?.fault?.message ?? null,
       rebuild: live?.rebuild ?? null,
     };
@@ -94,13 +94,15 @@ function copyWarning(
     return { ...warning('NYX_CLUSTER_REPLICA_HELD', message, remedy), problem: failure };
   }
   if (copy.state === 'rebuilding') {
-    const percent = rebuild?.isRunning
+    const percent = rebuild?.running
       ? Math.min(99, Math.floor((100 * rebuild.copiedBytes) / (rebuild.totalBytes || 1)))
       : 0;
     return inProgress(t`the replica of ${resource} on ${node} is being rebuilt (${percent} %)`);
   }
   if (copy.state === 'catching-up')
-    return inProgress(t`the replica of ${resource} on ${node} is catching up, with a lag of ${copy.lagSeconds ?? 0} s`);
+    return inProgress(
+      t`the replica of ${resource} on ${node} is catching up, with a lag of ${(copy.lagMs ?? 0) / 1000} s`,
+    );
   if (copy.state !== 'broken') return null;
   const remedy = {
     link: t`Check that the server on ${node} runs, and can connect to the primary. The replica then catches up by itself.`,
@@ -131,9 +133,9 @@ function choiceAdvice(state: ClusterState, database: ReplicatedDatabase, candida
   const absent = nodes.find((node) => !isNodeOnline(state, node));
   if (absent !== undefined)
     return t`Start ${absent}, which may have newer data. As a last resort, if it is permanently lost, give up those writes with \`nyxctl database promote ${resource} ${candidates[0] ?? ''}\`.`;
-  const descriptions = statusOf(state, database).copies.map(({ node, description, hasData }) => {
+  const descriptions = statusOf(state, database).copies.map(({ node, description, dataPresent }) => {
     if (description !== null) return t`${node} has ${quoted(description)}.`;
-    return hasData === false ? t`${node} has no data.` : t`${node} has not described its data, which may be newer.`;
+    return dataPresent === false ? t`${node} has no data.` : t`${node} has not described its data, which may be newer.`;
   });
   return inSteps([
     joinSentences([t`Compare the data of the nodes.`, ...descriptions]),

@@ -170,7 +170,7 @@ describe.skipIf(OTHER_BUILD)('a replica', () => {
     const { scene, servers, status, until } = started('mariadb');
     servers.pauseReplica(true);
     scene.runFor(LONG_MS);
-    expect(status()?.databases[0]?.copies[1]).toMatchObject({ state: 'catching-up', lagSeconds: expect.any(Number) });
+    expect(status()?.databases[0]?.copies[1]).toMatchObject({ state: 'catching-up', lagMs: expect.any(Number) });
     scene.kill(FIRST);
     until('stopped,primary');
   });

@@ -82,7 +82,7 @@ export class DatabaseKeeper {
   }
 
   takeProgress(progress: RebuildProgress): void {
-    if (this.#rebuild?.isRunning) this.#rebuild = { ...this.#rebuild, ...progress };
+    if (this.#rebuild?.running) this.#rebuild = { ...this.#rebuild, ...progress };
   }
 
   takeOrderEnd(order: DatabaseOrder, { error, formerDirectory }: OrderEnd, nowMs: number): void {
@@ -95,7 +95,7 @@ export class DatabaseKeeper {
     if (order.type === 'synchronize') this.#primary.isReleased = !order.isOn && error === null;
     if (order.type === 'follow') this.#followError = error;
     if (order.type !== 'rebuild' || !this.#rebuild) return;
-    this.#rebuild = { ...this.#rebuild, isRunning: false, error, formerDirectory };
+    this.#rebuild = { ...this.#rebuild, running: false, error, formerDirectory };
     this.#afterRebuild = 'record';
   }
 
@@ -187,7 +187,7 @@ export class DatabaseKeeper {
     this.#order = order;
     if (order.type === 'synchronize') this.#primary.isReleased = false;
     if (order.type === 'rebuild')
-      this.#rebuild = { isRunning: true, copiedBytes: 0, totalBytes: 0, error: null, formerDirectory: null };
+      this.#rebuild = { running: true, copiedBytes: 0, totalBytes: 0, error: null, formerDirectory: null };
     actions.order(order);
   }
 

@@ -26,7 +26,7 @@ export const DatabaseReport = ReadonlyFields({
   commitsWait: Flag,
   rebuild: Nullable(
     ReadonlyFields({
-      isRunning: Flag,
+      running: Flag,
       copiedBytes: Num,
       totalBytes: Num,
       error: TextOrNull,
