@@ -14,11 +14,14 @@ const check = (document: string) => checkDocument(document, 'nyx.yaml', {});
 
 describe('a configuration', () => {
   it.each([
-    ['brackets', '['.repeat(900_000), 'nested too deeply'],
-    ['lists within lists', `${'- '.repeat(400_000)}a`, 'nested too deeply'],
+    ['brackets', '['.repeat(20_000), 'nested too deeply'],
+    ['brackets to parse', '['.repeat(900_000), 'too long'],
+    ['lists within lists', `${'- '.repeat(20_000)}a`, 'nested too deeply'],
+    ['lists to parse', `${'- '.repeat(400_000)}a`, 'too long'],
     ['keys', lines(90_000, (index) => `k${index}: 1`), 'too long'],
     ['comments', '#\n'.repeat(400_000), 'too long'],
-    ['documents', '---\n'.repeat(200_000), 'second YAML document'],
+    ['documents', '---\n'.repeat(20_000), 'second YAML document'],
+    ['documents to parse', '---\n'.repeat(200_000), 'too long'],
     [
       'nodes',
       `cluster: nyx\nnodes:\n${lines(17, (index) => `  n${index}: { id: ${index + 1}, links: [10.0.0.${index + 1}] }`)}\nfencing: unfenced`,

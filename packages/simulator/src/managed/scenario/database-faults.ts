@@ -71,6 +71,13 @@ export class DatabaseFaults {
       'replication breaks or returns': () => (servers.isLinkBroken = !servers.isLinkBroken),
       'the replica stops applying': () => servers.pauseReplica(true),
       'the replica discards its relay log': () => servers.discardRelayLog(),
+      'the replica discards a backlog, and the primary loses power': () => {
+        servers.pauseReplica(true);
+        this.#runFor(2000);
+        servers.isLinkBroken = true;
+        servers.discardRelayLog();
+        if (servers.primary) cluster.cutPower(servers.primary, 'injected fault');
+      },
       [`${host.name} loses power`]: () => cluster.cutPower(host, 'injected fault'),
       'all hosts lose power': () => cluster.hosts.map((each) => cluster.cutPower(each, 'injected fault')),
       [`${host.name} is powered on`]: () => cluster.boot(host),

@@ -29,9 +29,18 @@ export const IRRELEVANT: Readonly<Record<string, string>> = {
   ),
   'defaults.built-in': 'the simulator replaces both the scripts and the built-in agents',
   ...Object.fromEntries(
-    ['to=mattermost', 'to=mail', 'to=ocf', 'language', 'recipients', 'program', 'parameters', 'user', 'timeout'].map(
-      (key) => [`alerts.*.${key}`, DELIVERY],
-    ),
+    [
+      'to=mattermost',
+      'to=mail',
+      'to=ocf',
+      'language',
+      'recipients',
+      'program',
+      'parameters',
+      'user',
+      'timeout',
+      'proxy',
+    ].map((key) => [`alerts.*.${key}`, DELIVERY]),
   ),
   ...Object.fromEntries(
     ['start.parameters', 'start.start-delay', 'monitor.interval-origin'].map((key) => [
