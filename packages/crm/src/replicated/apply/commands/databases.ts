@@ -117,7 +117,9 @@ function promote(subject: Subject, acceptsDataLoss: boolean): Result {
   if (!losesNothing && !acceptsDataLoss) return refusalFor('database-data-loss', { resource, node, peer });
   // The last report of an absent peer may be older than its files, so all of them are held.
   const copies = { primary: { node, data }, replica: theirs ? peerCopy(subject) : null };
-  return { database: { resource: primitive, ...copies, hold: 'always', isRebuilding: false }, summary };
+  // An empty copy follows at once, and must not be held for the data that it then receives.
+  const hold = theirs?.isEmpty ? 'never' : 'always';
+  return { database: { resource: primitive, ...copies, hold, isRebuilding: false }, summary };
 }
 
 function rebuild({ state, database: { resource, primitive }, record, node }: Subject): Result {
