@@ -27,7 +27,7 @@ interface BackupSources {
 export async function shareBackup({ ring, manager, configuration, directories, log }: BackupSources) {
   const ownFiles = async () => readHostFiles(directories, await drbdPathsOf(configuration()));
   const survey = new GroupSurvey(await ring.join('nyx.backup'), {
-    command: 'nyxctl backup',
+    command: 'backup',
     question: Type.Object({ publicKey: Type.String() }),
     answer: Type.Object({ publicKey: Type.String(), sealed: Type.String() }),
     async respond({ publicKey }, node) {

@@ -35,7 +35,7 @@ export function configurationIn(document: string, origin: string): ClusterConfig
 function stateOfFormat1(held: readonly unknown[], configuration: ClusterConfiguration): SavedCluster {
   const subjectsOf = (predicate: string): string[] =>
     held.flatMap((sentence) => new RegExp(`^(\\S+|the cluster) is ${predicate}$`).exec(String(sentence))?.[1] ?? []);
-  const request = { by: 'nyxctl restore', reason: '', at: new Date().toISOString() };
+  const request = { by: 'a restore', reason: '', at: new Date().toISOString() };
   // The sentences also name the maintenance modes of the configuration, which must end when the configuration ends them.
   const maintenance = subjectsOf('in maintenance mode').flatMap((name): SavedCluster['overrides'] => {
     const node = configuration.nodes.find((each) => each.name === name);

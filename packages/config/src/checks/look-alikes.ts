@@ -26,7 +26,7 @@ export function lookAlikesIn(text: string, previous: string): readonly FoundLook
     problem: {
       code: 'NYX_CONFIG_LOOK_ALIKE',
       message: t`this character is invisible, or only looks like ASCII: ${name}`,
-      remedy: t`Delete the character, or type it again in ASCII. If the value needs it, put the value in double quotes.`,
+      remedy: t`Replace the character with its ASCII form, such as a plain space, or delete it if it has no width. If the value needs it, put the value in double quotes.`,
     },
   }));
 }

@@ -178,7 +178,7 @@ function refuseLookAlikes(document: string, change: EntryChange): void {
           ? t`Character ${column} of the value of ${field} is invisible, or only looks like ASCII: ${found.name}.`
           : t`The key ${field} has a character that is invisible, or only looks like ASCII: ${found.name}.`;
       throw new NyxError('NYX_CONFIG_LOOK_ALIKE', message, {
-        remedy: t`Delete the character, or type it again in ASCII. If the value needs it, write the value in double quotes in the configuration file.`,
+        remedy: t`Replace the character with its ASCII form, such as a plain space, or delete it if it has no width. If the value needs it, write the value in double quotes in the configuration file.`,
         data: { field },
       });
     }

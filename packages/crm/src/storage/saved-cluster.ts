@@ -100,7 +100,7 @@ function restoredState(
 ): ClusterState {
   const state = emptyState();
   const { document, digest: documentDigest, configuration } = reading;
-  const [at, requester, author] = [isoTime(epochMs), { by, reason: 'nyxctl restore' }, `restore ${id}`];
+  const [at, requester, author] = [isoTime(epochMs), { by, reason: 'restored from a backup' }, `restore ${id}`];
   Object.assign(state.committed, saved.history, { documentDigest });
   replaceDocument(state.committed, document, { version: saved.version + 1, at, origin, ...requester });
   // No alert is sent again for the old events.

@@ -8,7 +8,8 @@ export const CONFIG_ERRORS = {
   },
   NYX_CONFIG_LOOK_ALIKE: {
     meaning: 'A key or a value contains a character that is invisible, or only looks like ASCII.',
-    remedy: 'Delete the character, or type it again in ASCII. If the value needs it, put the value in double quotes.',
+    remedy:
+      'Replace the character with its ASCII form, such as a plain space, or delete it if it has no width. If the value needs it, put the value in double quotes.',
   },
   NYX_CONFIG_TOO_LARGE: {
     meaning: 'The configuration exceeds the size limit.',
