@@ -5,6 +5,7 @@ import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { nothingSaved } from '@nyx/crm/stored-cluster';
 import { keepMessagesAsData, t } from '@nyx/foundation';
+import { formatKeyFile, generateKey } from '@nyx/membership/key-file';
 import { expect, it, onTestFinished } from 'vitest';
 import { filesOfNode, readBackup } from '../src/backup/backup-file.ts';
 import { refuseOutdated } from '../src/commands/restore.ts';
@@ -15,12 +16,14 @@ const document = 'cluster: nyx\nnodes:\n  no-such-host: { id: 1, links: [10.1.0.
 it.each([
   ['a single-node backup that may predate other nodes', {}, [], 'would start a second copy of their services'],
   ['a backup of another host', {}, ['--alone'], 'is not in the backup'],
-  ['a damaged backup', null, [], 'is not a backup'],
-])('refuses %s', async (_, secrets, options, words) => {
+  ['a damaged backup', { secrets: null }, [], 'is not a backup'],
+  ['a backup with a damaged key', { key: `nyx-key 1\n${'0'.repeat(63)}p\n` }, ['--alone'], 'The cluster key in'],
+])('refuses %s', async (_, damage, options, words) => {
   const fixture = nyxctlFixture();
   onTestFinished(() => fixture.remove());
   const path = join(fixture.directory, 'backup');
-  writeFileSync(path, JSON.stringify({ format: 'nyx-backup 1', document, key: '', secrets }));
+  const key = formatKeyFile([generateKey()]);
+  writeFileSync(path, JSON.stringify({ format: 'nyx-backup 1', document, key, secrets: {}, ...damage }));
   const { stderr } = await fixture.ask('restore', path, ...options);
   expect(stderr.replace(/\s+/g, ' ')).toContain(words);
 });

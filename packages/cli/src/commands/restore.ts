@@ -8,6 +8,7 @@ import { restoredStateFile, type SavedCluster } from '@nyx/crm/stored-cluster';
 import { drbdPathsOf } from '@nyx/doctor';
 import { thisHost } from '@nyx/doctor/this-host';
 import { listed, listedInFull, marked, NyxError, type NyxErrorCode, printable, withoutPeriod } from '@nyx/foundation';
+import { parseKeyFile } from '@nyx/membership/key-file';
 import { type HostFiles, restoreSecretVersions } from '@nyx/secrets';
 import { durationOption } from '../arguments/duration-option.ts';
 import { originOf } from '../arguments/input-file.ts';
@@ -100,6 +101,16 @@ function restoredNode({ nodes }: ClusterConfiguration, options: GivenOptions): s
   return own.name;
 }
 
+/** nyxd would refuse the key too. But the host would be a member by then, and would read nothing from an intact backup. */
+function refuseDamagedKey({ key }: Backup, origin: string): void {
+  try {
+    parseKeyFile(origin, key);
+  } catch (cause) {
+    const remedy = 'Use another copy of the backup.';
+    throw new NyxError('NYX_CLI_NO_BACKUP', `The cluster key in ${origin} is damaged.`, { remedy, cause });
+  }
+}
+
 function restoredFiles(saved: Backup, own: HostFiles, keyFile: string, stateFile: Buffer): readonly FileToInstall[] {
   return [
     ...secretFiles(own.secrets),
@@ -150,6 +161,7 @@ async function installBackup(
   await refuseMember(context);
   const { terminal } = context;
   const origin = originOf(path);
+  refuseDamagedKey(saved, origin);
   const configuration = configurationIn(saved.document, origin);
   const node = restoredNode(configuration, options);
   const own = filesOfNode(saved, node);

@@ -89,7 +89,8 @@ function checkStatus(path: string, stats: Stats): void {
   });
 }
 
-function parseKeyFile(path: string, text: string): readonly Uint8Array[] {
+/** Returns the keys in `text`. Throws `NYX_RING_KEY_MALFORMED`, whose message names `path` and shows no key. */
+export function parseKeyFile(path: string, text: string): readonly Uint8Array[] {
   const lines = text.trimEnd().split('\n');
   const malformed = (message: string): NyxError =>
     new NyxError('NYX_RING_KEY_MALFORMED', message, {
