@@ -541,6 +541,17 @@ describe('config', () => {
     expect(fixture.service.commands).toHaveLength(2);
   });
 
+  it.each(['NYX_CONFIG_DUPLICATE_ADDRESS', 'NYX_CONFIG_LOOK_ALIKE'])('apply --yes warns of %s', async (warning) => {
+    fixture.service.checkConfiguration = async () => {
+      throw new NyxError('NYX_CLUSTER_QUERY_TOO_COSTLY', 'The question was given up.');
+    };
+    const address = (more: string) => `{ agent: ocf:heartbeat:IPaddr2, parameters: { ip: 192.0.2.9${more} } }`;
+    const resources = `resources:\n  a: ${address('')}\n  b: ${address(', nic: eth0\u200B')}\n`;
+    const path = file(`cluster: nyx\nnodes:\n  n: { id: 1, links: [10.1.0.1] }\nfencing: unfenced\n${resources}`);
+    const { code, stderr } = await fixture.ask('config', 'apply', path, '--yes');
+    expect([code, stderr]).toEqual([0, expect.stringContaining(`warning ${warning}`)]);
+  });
+
   it('apply still asks and proceeds if the plan times out', async () => {
     fixture.service.planConfiguration = async () => {
       throw new NyxError('NYX_CLUSTER_QUERY_TOO_COSTLY', 'The question was given up.');

@@ -101,6 +101,8 @@ const URGENT: ReadonlySet<string> = new Set<NyxErrorCode>([
   'NYX_CONFIG_PARAMETER_VALUE',
   'NYX_CONFIG_MISSING_PARAMETER',
   'NYX_CONFIG_WRONG_VALUE',
+  'NYX_CONFIG_DUPLICATE_ADDRESS',
+  'NYX_CONFIG_LOOK_ALIKE',
 ]);
 
 /** A change without confirmation shows no plan, and so none of its warnings. The urgent ones must not go unnoticed. */
