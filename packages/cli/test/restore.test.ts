@@ -28,6 +28,16 @@ it.each([
   expect(stderr.replace(/\s+/g, ' ')).toContain(words);
 });
 
+it('warns of a floating address that two resources of the backup share', async () => {
+  const fixture = nyxctlFixture();
+  onTestFinished(() => fixture.remove());
+  const path = join(fixture.directory, 'backup');
+  const address = '{ agent: ocf:heartbeat:IPaddr2, parameters: { ip: 192.0.2.9 } }';
+  const fields = { document: `${document}resources:\n  a: ${address}\n  b: ${address}\n`, secrets: {} };
+  writeFileSync(path, JSON.stringify({ format: 'nyx-backup 1', key: formatKeyFile([generateKey()]), ...fields }));
+  expect((await fixture.ask('restore', path)).stderr).toContain('warning NYX_CONFIG_DUPLICATE_ADDRESS');
+});
+
 it("takes rejected datagrams for a sign of an outdated backup only if they come from a node's address", () => {
   const problems = [{ code: 'NYX_CLUSTER_DATAGRAMS_REJECTED', summary: 'Datagrams are dropped.' }];
   const checkWith = (peer: string) => () =>

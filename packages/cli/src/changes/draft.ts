@@ -112,8 +112,14 @@ async function warnAfterChange(context: CommandContext, { document, origin }: Co
     .api()
     .checkConfiguration(document, origin)
     .catch(() => null);
-  for (const { code, rendered } of (onNode ?? checkDocument(document, origin, { previous: document })).problems)
-    if (URGENT.has(code)) context.terminal.note(`${rendered}\n`);
+  noteUrgentWarnings(context, (onNode ?? checkDocument(document, origin, { previous: document })).problems);
+}
+
+export function noteUrgentWarnings(
+  { terminal }: CommandContext,
+  problems: readonly { readonly code: string; readonly rendered: string }[],
+): void {
+  for (const { code, rendered } of problems) if (URGENT.has(code)) terminal.note(`${rendered}\n`);
 }
 
 /**

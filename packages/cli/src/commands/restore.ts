@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
-import { type ClusterConfiguration, nodeOfHost } from '@nyx/config';
+import { type ClusterConfiguration, checkDocument, nodeOfHost } from '@nyx/config';
 import type { StatusView } from '@nyx/contract';
 import { restoredStateFile, type SavedCluster } from '@nyx/crm/stored-cluster';
 import { drbdPathsOf } from '@nyx/doctor';
@@ -16,7 +16,7 @@ import { UsageError } from '../arguments/usage-error.ts';
 import { type Backup, configurationIn, filesOfNode, readBackup } from '../backup/backup-file.ts';
 import { planDrbdRestore, requireComparedDisks } from '../backup/drbd-files.ts';
 import { TIMEOUT_DEFAULT_MS } from '../changes/change.ts';
-import { confirmPrompt } from '../changes/draft.ts';
+import { confirmPrompt, noteUrgentWarnings } from '../changes/draft.ts';
 import { hasRetiredKey, retiredKeysFile, retireKeys } from '../changes/key-retirement.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { userName } from '../connection/connection.ts';
@@ -163,6 +163,7 @@ async function installBackup(
   const origin = originOf(path);
   refuseDamagedKey(saved, origin);
   const configuration = configurationIn(saved.document, origin);
+  noteUrgentWarnings(context, checkDocument(saved.document, origin, { previous: saved.document }).problems);
   const node = restoredNode(configuration, options);
   const own = filesOfNode(saved, node);
   const restoration = { id: randomBytes(8).toString('hex'), node, by: userName(), origin, epochMs: Date.now() };

@@ -15,6 +15,7 @@ import {
   openForUpdate,
   readSecretFile,
 } from '@nyx/foundation/files';
+import type { HostFiles } from '@nyx/secrets';
 import { readDocumentFile } from '../arguments/document-file.ts';
 
 export const CONFIGURATION_FILE = '/etc/nyx/nyx.yaml';
@@ -34,9 +35,10 @@ export interface FileToInstall {
 }
 
 /** Returns the files to install for the given secrets (name to value). */
-export const secretFiles = (secrets: Readonly<Record<string, string>>): readonly FileToInstall[] =>
-  Object.entries(secrets).map(([name, text]) => {
+export const secretFiles = (secrets: Readonly<HostFiles['secrets']>): readonly FileToInstall[] =>
+  Object.entries(secrets).map(([name, value]) => {
     if (!isIdentifier(name)) throw new NyxError('NYX_HOST_SECRET_MISSING', `"${name}" is not a valid secret name`);
+    const text = typeof value === 'string' ? value : Buffer.from(value.base64, 'base64');
     return { path: join(SECRETS_DIRECTORY, name), text };
   });
 

@@ -48,10 +48,13 @@ export const isPlanted = (path: string): Promise<boolean> =>
  * Reads the same file that it has checked. Rejects with `NYX_HOST_SECRET_WRITABLE` if other users can write the file or may
  * have planted it, and otherwise with the file system's error.
  */
-export const readSecretFile = (path: string): Promise<{ readonly text: string; readonly status: Stats }> =>
+export const readSecretFile = (
+  path: string,
+): Promise<{ readonly text: string; readonly bytes: Buffer; readonly status: Stats }> =>
   withPlainFile(path, async (file, status) => {
     refuseWritableSecret(path, status);
-    return { text: await readFile(file, 'utf8'), status };
+    const bytes = await readFile(file);
+    return { text: bytes.toString(), bytes, status };
   }).catch((error: unknown) => {
     if (!isRefusedPath(error)) throw error;
     const message = t`${path} is not used, because it is not a regular file, or another user may have linked it there`;

@@ -1,4 +1,5 @@
 /** The private files that can differ between the hosts of a cluster, as a backup has them. */
+import { isUtf8 } from 'node:buffer';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readSecretFile } from '@nyx/foundation/files';
@@ -7,14 +8,13 @@ import { Check } from 'typebox/value';
 import { SecretVersion } from '../core/secret-versions.ts';
 import { SecretStore } from './secret-store.ts';
 
-const Texts = Type.Record(Type.String(), Type.String());
 /** The files of a node's own site certificate, in the API's directory. */
 const CERTIFICATE_FILES = ['certificate.pem', 'key.pem'] as const;
 
 /** This is a stored format. A change needs a new format number of the backup, and a migration. */
 const HostFiles = Type.Object({
-  /** The text of each secret's file, by name. */
-  secrets: Texts,
+  /** The text of each secret's file, by name. A file that was written by hand can have bytes that are not UTF-8. */
+  secrets: Type.Record(Type.String(), Type.Union([Type.String(), Type.Object({ base64: Type.String() })])),
   /** The versions of those that a command has set or removed. The others were written by hand, or are outdated. */
   secretVersions: Type.Array(SecretVersion),
   /** The texts by file name. */
@@ -41,8 +41,8 @@ async function openStore({ secretsDirectory, stateDirectory }: HostDirectories):
 }
 
 /** Reads the files that exist. `read` rejects with the file system's error. */
-async function readAll(names: readonly string[], read: (name: string) => Promise<string>) {
-  const texts = new Map<string, string>();
+async function readAll<Content>(names: readonly string[], read: (name: string) => Promise<Content>) {
+  const texts = new Map<string, Content>();
   for (const name of names) {
     await read(name).then(
       (text) => texts.set(name, text),
@@ -54,6 +54,11 @@ async function readAll(names: readonly string[], read: (name: string) => Promise
 
 const privateIn = (directory: string) => async (name: string) => (await readSecretFile(join(directory, name))).text;
 
+async function secretIn(directory: string, name: string): Promise<HostFiles['secrets'][string]> {
+  const { text, bytes } = await readSecretFile(join(directory, name));
+  return isUtf8(bytes) ? text : { base64: bytes.toString('base64') };
+}
+
 /**
  * Reads this host's files, whether or not the manager is running. Rejects with `NYX_HOST_SECRET_WRITABLE` if another user can
  * have written a secret or a key, or with the file system's error.
@@ -62,7 +67,7 @@ export async function readHostFiles(directories: HostDirectories, drbdPaths: rea
   const entries = (await openStore(directories)).entries();
   const names = entries.map(({ name }) => name);
   return {
-    secrets: await readAll(names, privateIn(directories.secretsDirectory)),
+    secrets: await readAll(names, (name) => secretIn(directories.secretsDirectory, name)),
     secretVersions: entries.flatMap(({ state, ...version }) => (state === 'current' ? [version] : [])),
     certificate: await readAll(CERTIFICATE_FILES, privateIn(join(directories.stateDirectory, 'api'))),
     drbd: await readAll(drbdPaths, (path) => readFile(path, 'base64')),
