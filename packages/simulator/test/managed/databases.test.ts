@@ -204,7 +204,8 @@ describe.skipIf(OTHER_BUILD)('a replica', () => {
 
   it('that keeps up causes no messages and no plans', () => {
     const { scene } = started('postgresql');
-    scene.runFor(LONG_MS);
+    // The next check of the fence devices comes after this time.
+    scene.runFor(15_000);
     const { revision } = scene.core(FIRST).state;
     scene.runFor(20_000);
     expect(scene.core(FIRST).state.revision).toBe(revision);
