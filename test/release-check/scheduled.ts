@@ -145,6 +145,7 @@ const BENCHMARKS = check('bench', 'the benchmarks, or code that affects speed or
   step('failover-lab', 4, 'pnpm bench failover --runs 1 --only nyx-default,keepalived,pacemaker-default,ipmi'),
   step('failover-drbd', 8, 'pnpm bench failover --runs 1 --only drbd --events failover'),
   step('faults', 3, 'pnpm bench faults frozen dead-with-pdu witness-dead-bmc witness-measured witness-quorum'),
+  step('databases', 8, 'pnpm bench databases --runs 1 --only postgresql,patroni'),
   step('sick-hosts', 9, 'pnpm bench faults sick --nyx'),
   step('flood', 1, 'pnpm bench flood --seconds 10'),
   step('hostile', 1, 'pnpm bench hostile --seconds 10'),

@@ -88,6 +88,7 @@ export const SCRIPTS: Readonly<Record<string, Script>> = {
     commands: {
       failover: withOwnHelp('Failover times of Nyx and other products', 'tools/bench/failover.ts'),
       faults: program('Downtime after faults that are hard to detect', 'tools/bench/faults.ts'),
+      databases: program('How long writes pause, beside Patroni', 'test/namespaces/bench/databases.ts'),
       cost: program('Idle CPU and memory', 'tools/bench/cost.ts'),
       scale: program('Many nodes, or many resources', 'tools/bench/scale.ts'),
       flood: withOwnHelp('A flood of packets', 'tools/bench/flood.ts'),

@@ -16,8 +16,9 @@ nodes:
 `;
 
 /** With this timing, a busy machine does not make a host look dead. */
-const FENCE_DEVICES = `timing: vm
-fencing:
+const BUSY_TIMING = 'timing: vm\n';
+
+export const FENCE_DEVICES = `fencing:
   power-primary: { agent: fence_ipmilan, targets: [nyx-primary], parameters: { ip: 10.0.9.1, ${LOGIN} } }
   power-secondary: { agent: fence_ipmilan, targets: [nyx-secondary], parameters: { ip: 10.0.9.2, ${LOGIN} } }
 `;
@@ -64,7 +65,7 @@ export function startOnSharedDisk(site: HostSite): Promise<Cluster<SystemdHost>>
 }
 
 /** The bundles of this test run save the build of a package. Their launchers name the directory that they were built in. */
-const copyBundles = (): string => `set -e; cd '${inject('installed')}/../..'
+export const copyBundles = (installed = inject('installed')): string => `set -e; cd '${installed}/../..'
   cp -r usr/lib usr/sbin /usr; cp -r lib/systemd /lib/; sed -i "s#'$PWD'##g" /usr/sbin/nyxd /usr/sbin/nyxctl`;
 
 /**
@@ -75,7 +76,7 @@ export async function startOnHosts(
   site: HostSite,
   resources: string,
   prepare: string,
-  protect = async () => FENCE_DEVICES,
+  protect = async () => BUSY_TIMING + FENCE_DEVICES,
   installNyx = copyBundles(),
 ): Promise<Cluster<SystemdHost>> {
   for (const host of site.hosts) host.powerOn();
