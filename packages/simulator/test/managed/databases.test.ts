@@ -224,6 +224,23 @@ it.each(KINDS)('%s stores nothing of feature level 2 while a node lacks it, and 
   expect(servers.primary?.name).toBe(SECOND);
 });
 
+it.each([
+  { featureLevel: 1, isNotified: true },
+  { featureLevel: 2, isNotified: false },
+])('only the agents of feature level 1 get notifications: $featureLevel', ({ featureLevel, isNotified }) => {
+  const kinds = new Set<string>();
+  const { scene } = booted('mariadb', {
+    featureLevel,
+    document: withDatabase(document(), 'mariadb').replace('promotable: {}', 'promotable: { notify: true }'),
+    agent: ({ kind }) => {
+      kinds.add(kind);
+      return null;
+    },
+  });
+  scene.settle();
+  expect([kinds.has('start'), kinds.has('notify')]).toEqual([true, isNotified]);
+});
+
 describe('the service of a database', () => {
   const text = withDatabase(document(), 'postgresql').replace('ocf:nyx:', 'ocf:heartbeat:');
 

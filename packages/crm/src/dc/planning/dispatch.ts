@@ -142,7 +142,7 @@ function cloneContext(
   const lists = (notification ?? step.notifications.find((notice) => notice.clone === clone.id))?.lists;
   const event = notification && { type: notification.type, operation: notification.operation };
   return {
-    clone: cloneFacts(configuration, clone, isNotified(state, clone), place, plan),
+    clone: cloneFacts(configuration, clone, isNotified({ state, configuration }, clone), place, plan),
     notify: lists ? { lists, event } : null,
   };
 }

@@ -54,7 +54,7 @@ const notifiedInstances = (
   new Map(
     configuration.resources
       .filter((each) => each.kind === 'clone')
-      .filter((each) => isNotified(state, each))
+      .filter((each) => isNotified({ state, configuration }, each))
       .map((clone) => [
         clone,
         new Set(

@@ -1,14 +1,22 @@
 /** Translates the options of a clone into the scheduler's settings. */
 
-import { type CloneConfiguration, instanceCount } from '@nyx/config';
+import { type CloneConfiguration, databaseNamed, instanceCount } from '@nyx/config';
 import type { Settings } from '@nyx/scheduler';
-import type { ClusterState, ConfiguredState } from '../state/cluster-state.ts';
+import { keepsDatabaseRecords } from '../rules/database-copies.ts';
+import type { ConfiguredState } from '../state/cluster-state.ts';
 
-/** Whether the clone gets notifications. Unless `notify` is set, it does if one of its agents advertises `notify`. */
-export function isNotified({ agents }: ClusterState, { notify, copied }: CloneConfiguration): boolean {
+/**
+ * Whether the clone gets notifications. Unless `notify` is set, it does if one of its agents advertises `notify`.
+ * Only the database agents of feature level 1 read them. The drivers ignore them, and each round would delay a failover.
+ */
+export function isNotified(
+  { state, configuration }: ConfiguredState,
+  { id, notify, copied }: CloneConfiguration,
+): boolean {
+  if (copied.kind !== 'group' && databaseNamed(configuration, id) && keepsDatabaseRecords(state)) return false;
   if (notify !== null) return notify;
   const primitives = copied.kind === 'group' ? copied.members : [copied];
-  return primitives.some(({ agent }) => agents[agent]?.operations.some(({ name }) => name === 'notify'));
+  return primitives.some(({ agent }) => state.agents[agent]?.operations.some(({ name }) => name === 'notify'));
 }
 
 export function cloneOptions({ state, configuration }: ConfiguredState, clone: CloneConfiguration): Settings {
@@ -20,7 +28,7 @@ export function cloneOptions({ state, configuration }: ConfiguredState, clone: C
     unique,
     interleave,
     ordered,
-    notify: isNotified(state, clone),
+    notify: isNotified({ state, configuration }, clone),
     ...(promotion && { promotable: true, promoted: promotion.maximum, promotedPerNode: promotion.perNode }),
     ...(promotion?.hasScores === false && { hasPromotionScores: false }),
   };
