@@ -202,6 +202,15 @@ describe.skipIf(OTHER_BUILD)('a replica', () => {
     until('primary,current');
   });
 
+  it('no longer shows the progress of a rebuild once it is current', () => {
+    const { scene, status, until } = started('mariadb');
+    const copiedBytes = () => status()?.databases[0]?.copies[1]?.rebuild?.copiedBytes ?? 0;
+    scene.ask(FIRST, { type: 'rebuild-database', resource: 'data', node: SECOND });
+    scene.runUntil(() => copiedBytes() > 0);
+    until('primary,current');
+    scene.runUntil(() => copiedBytes() === 0, LONG_MS, 'the end of the progress');
+  });
+
   it('that keeps up causes no messages and no plans', () => {
     const { scene } = started('postgresql');
     // The next check of the fence devices comes after this time.

@@ -168,11 +168,14 @@ export class DatabaseKeeper {
   ) {
     const facts = this.#facts;
     const isHolding = facts.role === 'primary' && (facts.isSynchronous || facts.waitingMs > 0);
+    const isSteady = record?.replica?.run != null;
+    // The status would otherwise show the size of this copy whenever the replica catches up again.
+    if (isSteady && this.#rebuild?.running === false) this.#rebuild = { ...this.#rebuild, copiedBytes: 0 };
     const report = reportFrom(facts, {
       resource: database.primitive,
       commitsWait: isHolding && this.#primary.stalledMs >= OUTAGE_MS,
       rebuild: this.#rebuild,
-      isSteady: record?.replica?.run != null,
+      isSteady,
       followError: this.#followError,
     });
     // A new epoch can bring another partition's state, and can have dropped a report in transit.

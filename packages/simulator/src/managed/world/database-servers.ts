@@ -196,6 +196,9 @@ export class DatabaseServers implements ManagedChecker {
       if (!copy || manager === null || host.manager !== manager) return;
       if (order.type !== 'observe') this.#cluster.say(`${host.name} orders ${JSON.stringify(order)}`);
       const error = order.type === 'observe' ? null : this.#obey(copy, order);
+      const progress = { copiedBytes: 1 << 20, totalBytes: 1 << 20 };
+      if (order.type === 'rebuild' && error === null)
+        manager.take({ type: 'database', resource: DATA, event: { type: 'progress', progress } });
       this.#report(host);
       manager.take({
         type: 'database',
