@@ -3,7 +3,8 @@
 import { SERVICE_ADDRESS } from '../../../../tools/lab/topology.ts';
 import type { Database } from './database.ts';
 
-const CLIENT = `mariadb -h ${SERVICE_ADDRESS} -u application -papplication --skip-reconnect --unbuffered -N application`;
+/** On Debian 13, five TLS handshakes a second would load the machine, and lengthen the measured pauses. */
+const CLIENT = `mariadb --skip-ssl -h ${SERVICE_ADDRESS} -u application -papplication --skip-reconnect --unbuffered -N application`;
 
 const APPLICATION = `CREATE DATABASE application;
 CREATE TABLE application.written (n int PRIMARY KEY);
