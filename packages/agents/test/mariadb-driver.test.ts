@@ -14,7 +14,7 @@
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { OCF_EXIT } from '../src/core/ocf-exit-code.ts';
 import { NEEDS_COPY } from '../src/database/driver.ts';
 import { sqlString } from '../src/database/mariadb/mariadb-client.ts';
@@ -234,6 +234,56 @@ describe.runIf(process.getuid?.() === 0 && existsSync('/usr/sbin/mariadbd'))('oc
     const answer = await b.attempt('promote', { promotable: { run: await runOf(b) } });
     expect(answer).toMatchObject({ exitCode: 1, exitReason: expect.stringContaining('(1062)') });
     await b.run('stop');
+  });
+
+  describe('with a full disk', () => {
+    /** Restarts the node on a small file system, and returns the commands that fill and free it. */
+    async function onSmallDisk(node: MariadbNode) {
+      await node.run('stop');
+      await shell('mv "$0" "$0.old"; mkdir "$0"; mount -t tmpfs -o size=256m tmpfs "$0"', node.datadir);
+      onTestFinished(async () => void (await shell('umount "$0"', node.datadir)));
+      await shell('cp -a "$0.old/." "$0"; rm -r "$0.old"', node.datadir);
+      await node.run('start');
+      return {
+        fill: () => shell('! cat /dev/zero >"$0/ballast"', node.datadir),
+        free: () => shell('rm "$0/ballast"', node.datadir),
+      };
+    }
+
+    test('a primary whose commits hang fails its monitor and its restart, and acknowledges none of them', async () => {
+      const disk = await onSmallDisk(a);
+      await a.run('promote');
+      await follow(b, a);
+      await disk.fill();
+      // The table has room for the row, but the binary log has none for the text.
+      const commit = a
+        .sql(`INSERT INTO shop.orders VALUES (LENGTH('${'x'.repeat(10_000)}'))`, 'shop')
+        .catch(() => 'ended');
+      await a.until({ role: 'silent' });
+      const answer = await a.attempt('monitor', { timeoutMs: 1000 });
+      expect(answer).toMatchObject({ exitCode: 1, exitReason: expect.stringContaining('disk is full') });
+      await a.run('stop');
+      expect(await a.attempt('start')).toMatchObject({
+        exitCode: 1,
+        exitReason: expect.stringMatching(/disk .* is full/),
+      });
+      await b.run('promote');
+      expect([await commit, await b.rows()]).toEqual(['ended', '1']);
+    });
+
+    test('a replica reports the error, and follows again once the disk has room', async () => {
+      const disk = await onSmallDisk(b);
+      await follow(b, a);
+      await b.sql('STOP SLAVE SQL_THREAD');
+      await a.sql('CREATE TABLE shop.more (n INT); INSERT INTO shop.orders VALUES (2)', 'shop');
+      await disk.fill();
+      await b.sql('START SLAVE SQL_THREAD');
+      await b.until({ link: 'streaming', fault: { kind: 'apply', message: expect.stringContaining('No space') } });
+      await disk.free();
+      await b.until({ link: 'none', fault: { kind: 'apply' } });
+      await follow(b, a);
+      expect([await a.write(3), await b.sql('SHOW TABLES FROM shop')]).toEqual([true, 'more\norders']);
+    });
   });
 
   test("root's flush on the replica breaks nothing, but a change of data ends its run for good", async () => {

@@ -69,7 +69,7 @@ export class MariadbNode {
     return { ...usual, signal, programs, ...context };
   }
 
-  attempt(action: string, context?: Partial<DatabaseContext>) {
+  attempt(action: string, context?: Partial<DatabaseContext & { timeoutMs: number }>) {
     return this.#database.run(action, this.#call(context));
   }
 

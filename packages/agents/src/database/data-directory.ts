@@ -15,7 +15,7 @@ export const PROMOTED_MARK = 'nyx-promoted';
 export const USED_MARK = 'nyx-used';
 
 /** The space that a rebuild leaves free, beyond the size of the copy. */
-const RESERVE_BYTES = 64 << 20;
+export const RESERVE_BYTES = 64 << 20;
 
 /** Returns the birth time of a file, which a restore or a copy changes, or `null` if it is missing. */
 export async function birthOf(path: string): Promise<string | null> {
@@ -31,6 +31,12 @@ export async function writeMark({ directory, user }: ServerLayout, name: string,
 
 export async function removeMark({ directory, user }: ServerLayout, name: string, signal: AbortSignal): Promise<void> {
   await runClient({ user, words: ['rm', '-f', join(directory, name)] }, signal);
+}
+
+/** Returns the space that the server can still use in the file system of `path`. */
+export async function freeBytes(path: string, signal: AbortSignal): Promise<number> {
+  const space = await runClient({ words: ['df', '--output=avail', '--block-size=1', path] }, signal);
+  return Number(space.trim().split('\n').at(-1));
 }
 
 const mebibytes = (bytes: number): number => Math.ceil(bytes / 2 ** 20);
@@ -56,8 +62,7 @@ export class DirectoryExchange {
       );
     const exchange = new DirectoryExchange(layout, directory);
     await exchange.discard(signal);
-    const space = await runClient({ words: ['df', '--output=avail', '--block-size=1', dirname(directory)] }, signal);
-    const [free, needed] = [Number(space.trim().split('\n').at(-1)), bytes + RESERVE_BYTES];
+    const [free, needed] = [await freeBytes(dirname(directory), signal), bytes + RESERVE_BYTES];
     if (free < needed)
       throw new Error(
         t`the copy needs ${mebibytes(needed)} MiB beside ${directory}, but only ${mebibytes(free)} MiB are free`,

@@ -5,8 +5,8 @@ import { END_CLIENT_SESSIONS, type MariadbSession, type Row, sqlString } from '.
 import { applyError, hasBacklog, LOOK } from './mariadb-facts.ts';
 
 const POLL_MS = 20;
-/** After this time, the clients of a replica lose their sessions, because their locks can hold up its backlog. */
-const CLIENTS_GRACE_MS = 1000;
+/** The clients of a replica lose their sessions this often, because their locks can hold up its backlog. */
+export const CLIENTS_GRACE_MS = 1000;
 
 /**
  * Closes the connection to the primary at once. STOP SLAVE would first spend a second on the attempt to disconnect from
@@ -37,19 +37,22 @@ async function resumeApplying(session: MariadbSession, look: Row, signal: AbortS
   );
 }
 
-/** Returns once the replica has applied all that it has received. Throws the server's error if it cannot. */
-export async function applyBacklog(session: MariadbSession, signal: AbortSignal): Promise<void> {
+/**
+ * Returns once the replica has applied all that it has received. Throws the server's error if it cannot.
+ * The clients keep their sessions for `graceMs`. A promotion or a stop ends them anyway, and need not wait.
+ */
+export async function applyBacklog(session: MariadbSession, signal: AbortSignal, graceMs = 0): Promise<void> {
   let look = await session.ask(LOOK, signal);
   if (!hasBacklog(look)) return;
   // A thread that waits for a lock cannot always be stopped.
   if (look.SQL_Delay !== '0') await session.ask(END_CLIENT_SESSIONS, signal);
   await resumeApplying(session, look, signal);
-  for (let sinceMs = performance.now(); ; await pause(POLL_MS, undefined, { signal })) {
+  for (let dueMs = performance.now() + graceMs; ; await pause(POLL_MS, undefined, { signal })) {
     look = await session.ask(LOOK, signal);
     if (!hasBacklog(look)) return;
     if (look.Slave_SQL_Running !== 'Yes') throw new Error(applyError(look) ?? t`replication was stopped by hand`);
-    if (performance.now() - sinceMs < CLIENTS_GRACE_MS) continue;
+    if (performance.now() < dueMs) continue;
     await session.ask(END_CLIENT_SESSIONS, signal);
-    sinceMs = performance.now();
+    dueMs = performance.now() + CLIENTS_GRACE_MS;
   }
 }

@@ -2,7 +2,7 @@
 import { join, resolve } from 'node:path';
 import { errorMessage, t } from '@nyx/foundation';
 import { OCF_EXIT } from '../../core/ocf-exit-code.ts';
-import { birthOf } from '../data-directory.ts';
+import { birthOf, freeBytes, RESERVE_BYTES } from '../data-directory.ts';
 import type { PrimaryFacts, ReplicaFacts, ReplicationFault } from '../database-contract.ts';
 import { fileStatus } from '../database-files.ts';
 import {
@@ -15,10 +15,20 @@ import {
 } from '../driver.ts';
 import { stopServer } from '../server-processes.ts';
 import { LocalStatements } from './local-statements.ts';
-import { applyBacklog, stopReceiving } from './mariadb-backlog.ts';
+import { applyBacklog, CLIENTS_GRACE_MS, stopReceiving } from './mariadb-backlog.ts';
 import { MariadbSession, type Row } from './mariadb-client.ts';
 import { copyPrimary, sizeOfPrimary } from './mariadb-copy.ts';
-import { applyError, changedData, hasBacklog, isReceiving, LOOK, primaryFacts, replicaFacts } from './mariadb-facts.ts';
+import {
+  applyError,
+  changedData,
+  fullDisk,
+  hasBacklog,
+  hasStoppedAtFullDisk,
+  isReceiving,
+  LOOK,
+  primaryFacts,
+  replicaFacts,
+} from './mariadb-facts.ts';
 import { ASYNCHRONOUS, endCommits, promotion, synchronous } from './mariadb-primary.ts';
 import { launchServer } from './mariadb-process.ts';
 import { connect, resetSource, restoredPosition } from './mariadb-replica.ts';
@@ -26,6 +36,8 @@ import { layoutOf, MARIADB_PARAMETERS, type MariadbSettings } from './mariadb-se
 
 /** How long a killed server may take to release its memory. */
 const KILL_MS = 60_000;
+/** A primary that has not ended its commits after this time hangs, for example in a write. */
+const END_COMMITS_MS = 15_000;
 
 /** Measures how long successive looks have shown the same thing. */
 class Stopwatch {
@@ -79,12 +91,18 @@ class MariadbServer implements DatabaseServer {
   async observe({ signal }: DriverCall): Promise<PrimaryFacts | ReplicaFacts> {
     const look = await this.#look(signal);
     const waitingMs = this.#waiting.elapsedMs(Number(look.waiting) > 0 ? look.confirmed : undefined);
+    // The server would wait forever, and every commit with it. A restart fails, so a current replica takes over.
+    if (look.isReplica === '0' && look.waitsForDisk === '1') throw new Error(fullDisk());
     if (look.isReplica === '0') return primaryFacts(look, waitingMs);
     return replicaFacts(look, {
       run: await this.#runOf(look),
       refusal: this.#refusal,
       hasChangedData: await this.#local.haveChangedData(look, signal),
       isRestored: (await restoredPosition(this.#settings, look)) !== null,
+      hasRoomAgain:
+        hasStoppedAtFullDisk(look) &&
+        look.waitsForDisk === '0' &&
+        (await freeBytes(this.#settings.datadir, signal)) >= RESERVE_BYTES,
       pausedMs: this.#paused.elapsedMs(hasBacklog(look) ? (look.Slave_SQL_Running ?? '') : undefined),
     });
   }
@@ -116,10 +134,10 @@ class MariadbServer implements DatabaseServer {
     await resetSource(this.#session, this.#settings, look, call.signal);
   }
 
-  /** A restart discards the relay log. */
+  /** A restart discards the relay log. A server that waits for free space can neither apply that nor shut down. */
   async prepareStop(call: DriverCall): Promise<void> {
     const look = await this.#look(call.signal).catch(() => null);
-    if (look?.isReplica !== '1') return this.demote(call);
+    if (look?.isReplica !== '1' || look.waitsForDisk === '1') return this.demote(call);
     await stopReceiving(this.#session, call.signal);
     await applyBacklog(this.#session, call.signal);
   }
@@ -150,7 +168,8 @@ class MariadbServer implements DatabaseServer {
    * only a start after the other node's promotion may discard that commit.
    */
   async demote({ signal }: DriverCall): Promise<void> {
-    await endCommits(this.#session, signal).catch(() => stopServer(this.#layout, 0, AbortSignal.timeout(KILL_MS)));
+    const limited = AbortSignal.any([signal, AbortSignal.timeout(END_COMMITS_MS)]);
+    await endCommits(this.#session, limited).catch(() => stopServer(this.#layout, 0, AbortSignal.timeout(KILL_MS)));
   }
 
   async synchronize({ signal }: DriverCall, isOn: boolean): Promise<void> {
@@ -163,7 +182,7 @@ class MariadbServer implements DatabaseServer {
   /** The server cannot undo a commit. Its crash recovery has already discarded all that may be discarded. */
   async follow(call: DriverCall, mayDiscard: boolean): Promise<void> {
     await this.disconnect(call);
-    await applyBacklog(this.#session, call.signal);
+    await applyBacklog(this.#session, call.signal, CLIENTS_GRACE_MS);
     try {
       const hasChanged = await this.#local.haveChangedData(await this.#look(call.signal), call.signal);
       const message = hasChanged ? changedData() : await connect(this.#session, this.#settings, call, mayDiscard);

@@ -28,6 +28,7 @@ SELECT @@read_only AS isReplica, @@server_id AS server, @@gtid_binlog_pos AS log
   @@log_bin AND @@sync_binlog = 1 AND @@innodb_flush_log_at_trx_commit IN (1, 3) AND @@rpl_semi_sync_master_enabled
     AND @@rpl_semi_sync_master_wait_no_slave AND @@rpl_semi_sync_master_wait_point = 'AFTER_SYNC'
     AND @@rpl_semi_sync_master_timeout >= ${ENDLESS_MS} AS hasRule,
+  EXISTS (SELECT 1 FROM information_schema.processlist WHERE state = 'Waiting for someone to free space') AS waitsForDisk,
   (SELECT COUNT(*) FROM information_schema.schemata
     WHERE schema_name NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema')) AS userSchemas;`;
 
@@ -47,6 +48,13 @@ export const applyError = (look: Row): string | null =>
   look.Slave_SQL_Running === 'No' && look.Last_SQL_Errno !== '0'
     ? `${look.Last_SQL_Error} (${look.Last_SQL_Errno})`
     : null;
+
+/** Whether the apply thread has stopped at a full disk. The server calls a table that cannot grow "full", error 1114. */
+export const hasStoppedAtFullDisk = (look: Row): boolean =>
+  applyError(look) !== null &&
+  (look.Last_SQL_Errno === '1114' || /(Errcode|errno):? 28\b/.test(look.Last_SQL_Error ?? ''));
+
+export const fullDisk = (): string => t`the disk is full, and the server waits for free space`;
 
 export const linkError = (look: Row): string | null =>
   look.Last_IO_Errno === '0' ? null : `${look.Last_IO_Error} (${look.Last_IO_Errno})`;
@@ -70,6 +78,7 @@ export const primaryFacts = (look: Row, waitingMs: number): PrimaryFacts => ({
 /** Only `follow` enables `rpl_semi_sync_slave_enabled`, which tells an administrator's STOP SLAVE from a disconnection. */
 function linkOf(look: Row): Pick<ReplicaFacts, 'link' | 'fault'> {
   if (look.Master_Host === undefined || look.follows === '0') return { link: 'none', fault: null };
+  if (look.waitsForDisk === '1') return { link: 'connecting', fault: { kind: 'link', message: fullDisk() } };
   if (look.Slave_IO_Running === 'Yes') return { link: 'streaming', fault: null };
   const kind = look.Last_IO_Errno === NOT_IN_LOG ? 'history' : 'link';
   const message = linkError(look) ?? (isReceiving(look) ? null : t`replication was stopped by hand`);
@@ -85,6 +94,8 @@ export interface ReplicaNotes {
   readonly refusal: ReplicationFault | null;
   readonly hasChangedData: boolean;
   readonly isRestored: boolean;
+  /** It has stopped at a full disk, which has room again. Like a replica without a source, it then needs a `follow`. */
+  readonly hasRoomAgain: boolean;
   /** How long it has had a backlog that it does not apply. */
   readonly pausedMs: number;
 }
@@ -102,7 +113,7 @@ export function replicaFacts(look: Row, notes: ReplicaNotes): ReplicaFacts {
     // Without GTIDs, the server does not say what it has received.
     ...((notes.hasChangedData || (link !== 'none' && look.Using_Gtid === 'No')) && { position: null }),
     run: notes.hasChangedData ? `${notes.run}-changed` : notes.run,
-    link: refusal?.kind === 'history' ? 'connecting' : link,
+    link: refusal?.kind === 'history' ? 'connecting' : notes.hasRoomAgain ? 'none' : link,
     fault: refusal ?? (message === null ? fault : { kind: 'apply', message }),
     lagSeconds: Number(look.Seconds_Behind_Master ?? Math.floor(notes.pausedMs / 1000)),
     // Without a GTID nothing shows that two servers have the same data, and two backups can be of any age.

@@ -5,12 +5,16 @@ import { t } from '@nyx/foundation';
 import { OCF_EXIT } from '../../core/ocf-exit-code.ts';
 import { readKernelLink } from '../../host/kernel-files.ts';
 import { asUser, runClient } from '../client-programs.ts';
+import { freeBytes } from '../data-directory.ts';
 import { fileStatus } from '../database-files.ts';
 import { type DriverCall, DriverError, NEEDS_COPY } from '../driver.ts';
-import { findServer } from '../server-processes.ts';
+import { findServer, stopServer } from '../server-processes.ts';
 import { layoutOf, type MariadbSettings } from './mariadb-settings.ts';
 
 const POLL_MS = 20;
+const SPACE_EVERY_MS = 2000;
+/** A disk with less room counts as full. */
+const FULL_BYTES = 1 << 20;
 
 const AS_REPLICA = [
   '--read-only',
@@ -47,6 +51,13 @@ export async function createDirectories(settings: MariadbSettings, signal: Abort
       await runClient({ words: ['install', '-d', '-o', 'mysql', '-g', 'mysql', directory] }, signal);
 }
 
+/** On a full disk, a starting server would wait until the timeout, and the promotion of the other node with it. */
+async function requireSpace(settings: MariadbSettings, signal: AbortSignal): Promise<void> {
+  if ((await freeBytes(settings.datadir, signal)) >= FULL_BYTES) return;
+  await stopServer(layoutOf(settings), 0, signal);
+  throw new Error(t`the disk of ${settings.datadir} is full`);
+}
+
 /**
  * Starts a read-only server, and returns once it listens. With `truncates`, a crash recovery discards the transactions
  * that are in the binary log but not yet in the tables. A primary has acknowledged none that its replica lacks.
@@ -54,6 +65,7 @@ export async function createDirectories(settings: MariadbSettings, signal: Abort
 export async function launchServer(settings: MariadbSettings, call: DriverCall, truncates: boolean): Promise<void> {
   const { datadir, pid, socket, log } = settings;
   const layout = layoutOf(settings);
+  await requireSpace(settings, call.signal);
   await createDirectories(settings, call.signal);
   const logStart = (await fileStatus(log))?.size ?? 0;
   const role = `--loose-init-rpl-role=${truncates ? 'SLAVE' : 'MASTER'}`;
@@ -63,8 +75,12 @@ export async function launchServer(settings: MariadbSettings, call: DriverCall, 
   const [file = '', ...words] = asUser(layout.user, 'sh', '-c', script, log, pid, ...serverWords(settings, options));
   const { exitCode, stdout, errorLine } = await call.programs.runAsResource(file, ...words);
   if (exitCode !== 0) throw new Error(errorLine);
-  while (readKernelLink(`/proc/${Number(stdout)}/cwd`) !== '') {
+  for (let checkedMs = performance.now(); readKernelLink(`/proc/${Number(stdout)}/cwd`) !== '';) {
     if ((await findServer(layout)) !== null) return;
+    if (performance.now() - checkedMs >= SPACE_EVERY_MS) {
+      await requireSpace(settings, call.signal);
+      checkedMs = performance.now();
+    }
     await pause(POLL_MS, undefined, { signal: call.signal });
   }
   const tail = { user: layout.user, words: ['sh', '-c', 'tail -c "+$1" "$0" | tail -n 100', log, `${logStart + 1}`] };
