@@ -20,6 +20,8 @@ export interface SetupHost {
   write(path: string, text: string, access?: { readonly owner: string; readonly mode: number }): Promise<void>;
   /** Stops, disables and masks those of the systemd units that exist. A server that Nyx has started keeps running. */
   retireUnits(units: readonly string[]): Promise<void>;
+  /** Disables a systemd unit that only groups others. Those of them that are not masked still start at boot. */
+  disableGroup(unit: string): Promise<void>;
 }
 
 /** The database that is being added. */

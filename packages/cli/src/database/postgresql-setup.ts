@@ -131,6 +131,8 @@ export const postgresqlSetup: DatabaseSetup = {
   async retire(host, stops) {
     const { version, name } = await serverOf(host);
     await host.retireUnits([`postgresql@${version}-${name}.service`]);
+    // Otherwise the checks of this host, such as those of a restore, would find that it starts the database at boot.
+    await host.disableGroup('postgresql.service');
     const server = await serverOf(host);
     if (stops && server.isRunning) await host.run(control(server, 'stop'), { step: 'stop PostgreSQL' });
   },

@@ -11,6 +11,9 @@ const OUTPUT_BYTES_MAX = 16 << 20;
 const WRITE = `umask 077 && rm -f "$0.new" && dd of="$0.new" conv=excl,fsync status=none &&
   chmod "$1" "$0.new" && { [ -z "$2" ] || chgrp "$2" "$0.new"; } && mv -T "$0.new" "$0" && sync "\${0%/*}"`;
 
+/** In a container or a chroot, no systemd runs that could start or stop a unit. */
+const hasSystemd = (): boolean => existsSync('/run/systemd/system');
+
 /** Returns a host that calls `announce` before each change. No error contains one of `secrets`. */
 export function setupHost(announce: (step: string) => void, secrets: readonly string[]): SetupHost {
   const ask = async (words: readonly string[], { user, input = '', environment }: SetupCommand = {}) => {
@@ -44,8 +47,7 @@ export function setupHost(announce: (step: string) => void, secrets: readonly st
       await host.run(['sh', '-c', WRITE, path, mode, group], { user, input: text, step: `write ${path}` });
     },
     async retireUnits(units) {
-      // In a container or a chroot, no systemd runs that could start or stop a unit.
-      if (!existsSync('/run/systemd/system')) return;
+      if (!hasSystemd()) return;
       for (const unit of units) {
         const state = await ask(['systemctl', 'show', '--property=LoadState,ActiveState', '--value', unit]);
         if (!/^inactive$/m.test(state)) await host.run(['systemctl', 'stop', unit]);
@@ -53,6 +55,14 @@ export function setupHost(announce: (step: string) => void, secrets: readonly st
         await host.run(['systemctl', 'disable', '--quiet', unit]);
         await host.run(['systemctl', 'mask', '--quiet', unit]);
       }
+    },
+    async disableGroup(unit) {
+      const show = async (name: string, property: string) =>
+        (await ask(['systemctl', 'show', `--property=${property}`, '--value', name])).trim();
+      if (!hasSystemd() || (await show(unit, 'UnitFileState')) !== 'enabled') return;
+      for (const member of (await show(unit, 'Wants')).match(/\S+/g) ?? [])
+        if ((await show(member, 'LoadState')) === 'loaded') await host.run(['systemctl', 'enable', '--quiet', member]);
+      await host.run(['systemctl', 'disable', '--quiet', unit]);
     },
   };
   return host;

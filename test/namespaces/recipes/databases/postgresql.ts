@@ -38,6 +38,8 @@ export const postgresql: Database = {
   port: 5432,
   directory: DIRECTORY,
   pidFile: `${DIRECTORY}/postmaster.pid`,
+  // A copy of this machine may lack the links that the package creates.
+  prepare: 'systemctl enable postgresql.service',
   createTable: asSuperuser(APPLICATION),
   write: `sed 's/.*/INSERT INTO written VALUES (&) RETURNING n;/' | ${CLIENT}`,
   read: `${CLIENT} -c 'SELECT n FROM written'`,

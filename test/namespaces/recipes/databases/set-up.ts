@@ -78,6 +78,8 @@ export async function setUpDatabase(
   }
   for (const node of pair.nodes) await pair.run(node, `${pair.documented(`nyxctl database add ${database.id}`)} --yes`);
   const { primary } = await pair.untilRedundant();
+  const check = 'nyxctl config show >/run/site.yaml; nyxctl config check /run/site.yaml 2>&1';
+  expect(await pair.run(primary, check)).not.toContain('NYX_CONFIG_STARTED_AT_BOOT');
   await pair.run(primary, database.createTable);
   if (kind.mebibytes > 0) await pair.run(primary, database.grow(kind.mebibytes));
   // A backup has the database's secret, also if the configuration does not use it.
