@@ -8,6 +8,7 @@
  * - Of two servers that were set up by hand, the copy is told from the original. Restored files are not the recorded data.
  * - A standby whose WAL is gone, or that has no data, is offered a new copy. One with a low limit is not.
  * - A wrong parameter fails only the start, and a stale PID file gets no process killed.
+ * - A site's defaults for sessions do not apply to Nyx.
  * - A rebuild keeps the former files, and changes nothing if it fails.
  */
 import { appendFileSync, existsSync, writeFileSync } from 'node:fs';
@@ -48,6 +49,21 @@ async function afterFailover(): Promise<[PostgresqlNode, PostgresqlNode]> {
 }
 
 describe.runIf(BINDIR !== undefined && process.getuid?.() === 0)('the PostgreSQL driver', () => {
+  test('promotes, copies and follows on a site with strict settings', async () => {
+    const [primary, standby] = await twoNodes();
+    primary.create();
+    for (const node of [primary, standby]) {
+      configure(node, "default_transaction_isolation = 'serializable'\nstatement_timeout = 1ms");
+      if (Number(primary.shell('cat data/PG_VERSION')) >= 17) configure(node, 'allow_alter_system = off');
+    }
+    await primary.must('start');
+    await primary.promoteAlone();
+    await standby.order({ type: 'rebuild' });
+    await standby.must('start');
+    await standby.follow(false);
+    await primary.synchronize();
+  });
+
   test('acknowledges no commit alone after a promotion, in a demotion or in a stop, until it gets the order', async () => {
     const [node] = await twoNodes();
     node.create();

@@ -10,16 +10,17 @@ import { DriverError, type ServerLayout, type ServerSettings } from '../driver.t
 /** Prints bare values, and exits after an error. */
 export const PSQL_OPTIONS = ['--no-psqlrc', '--no-password', '-qAt', '--set', 'ON_ERROR_STOP=1'] as const;
 
-/** The site's limits must not end Nyx's session, and its logging must not record a statement each second. */
-const SESSION_SETTINGS = [
-  'statement_timeout=0',
-  'idle_session_timeout=0',
-  'default_transaction_read_only=off',
-  'log_statement=none',
-  'log_duration=off',
-  'log_min_duration_statement=-1',
-  'search_path=pg_catalog',
-];
+/** The site's limits must not end Nyx's sessions. A standby refuses every query in a serializable transaction. */
+export const SESSION_OPTIONS = [
+  '-c statement_timeout=0',
+  '-c idle_session_timeout=0',
+  '-c default_transaction_read_only=off',
+  '-c default_transaction_isolation=read\\ committed',
+  '-c search_path=pg_catalog',
+].join(' ');
+
+/** The site's log must not get a statement each second. Only a superuser may set these. */
+const QUIET_OPTIONS = '-c log_statement=none -c log_duration=off -c log_min_duration_statement=-1';
 
 /** Quotes a text for SQL or for a configuration file. The two differ only in backslashes, which the caller handles. */
 export const literal = (text: string): string => `'${text.replaceAll("'", "''")}'`;
@@ -113,7 +114,7 @@ export class Installation {
     const environment = {
       PGAPPNAME: 'nyx',
       PGDATA: this.datadir,
-      PGOPTIONS: SESSION_SETTINGS.map((each) => `-c ${each}`).join(' '),
+      PGOPTIONS: `${SESSION_OPTIONS} ${QUIET_OPTIONS}`,
     };
     return { ...this.program('psql', ...PSQL_OPTIONS, ...server, ...words), environment };
   }

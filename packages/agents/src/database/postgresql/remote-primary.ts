@@ -3,7 +3,7 @@ import { t } from '@nyx/foundation';
 import { type ClientCommand, ClientProgram, runClient } from '../client-programs.ts';
 import type { DriverCall } from '../driver.ts';
 import { type Connection, formatConnection, parseConnection } from './connection-string.ts';
-import { type Installation, PSQL_OPTIONS } from './installation.ts';
+import { type Installation, PSQL_OPTIONS, SESSION_OPTIONS } from './installation.ts';
 import { type Past, parseLsn } from './timelines.ts';
 
 export const REPLICATION_USER = 'replicator';
@@ -44,7 +44,7 @@ export class RemotePrimary {
     const { password, ...rest } = this.#connection;
     const own = { dbname: 'postgres', application_name: 'nyx', ...further };
     const connection = formatConnection({ connect_timeout: '2', ...KEEPALIVES, ...rest, ...own });
-    const environment = password === undefined ? {} : { PGPASSWORD: password };
+    const environment = { PGOPTIONS: SESSION_OPTIONS, ...(password !== undefined && { PGPASSWORD: password }) };
     return { ...this.#installation.program(name, ...words, connection), environment };
   }
 

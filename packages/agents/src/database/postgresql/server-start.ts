@@ -107,14 +107,20 @@ export class ServerStart {
     return [join(this.#installation.bindir, 'postgres'), ...options, '-D', this.#installation.pgdata];
   }
 
+  /** The hints are for `pg_rewind`. Without `ALTER SYSTEM`, commits would wait forever for a lost standby. */
+  async #requiredSettings(): Promise<string[]> {
+    const version = Number((await readSmallFile(this.#installation.file('PG_VERSION')))?.text);
+    return ['hot_standby=on', 'wal_log_hints=on', ...(version >= 17 ? ['allow_alter_system=on'] : [])];
+  }
+
   /** Returns `false` if the server exits. */
   async #launch(raised: readonly Limit[]): Promise<boolean> {
     const [installation, { peer, programs, signal }] = [this.#installation, this.#call];
     const names = `synchronous_standby_names = ${literal(confirmedNames(peer))}`;
     const socketLock = join(installation.socketDirectory, `.s.PGSQL.${installation.port}.lock`);
     await installation.script(PREPARE, [installation.datadir, names, socketLock], signal);
-    // The hints are for `pg_rewind`. These options follow the site's own, and so replace them.
-    const settings = ['hot_standby=on', 'wal_log_hints=on', ...raised.map(({ name, needed }) => `${name}=${needed}`)];
+    // These options follow the site's own, and so replace them.
+    const settings = [...(await this.#requiredSettings()), ...raised.map(({ name, needed }) => `${name}=${needed}`)];
     const options = `${installation.startOptions} -c "config_file=$file" -c ${settings.join(' -c ')}`;
     const script = `umask 027; file=$1 log=$2; shift 2; true >>"$log" || log=/dev/null; cd /
       setsid "$@" ${options} </dev/null >>"$log" 2>&1 & echo $!`;
