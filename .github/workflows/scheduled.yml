@@ -26,7 +26,8 @@ jobs:
         check: >-
           ${{ fromJSON(inputs.check && inputs.check != 'all' && format('[{0}]', toJSON(inputs.check)) ||
           '["simulator", "builds", "mutants", "ring", "scheduler", "drbd", "witness", "watchdog", "libvirt",
-          "adoption", "recipes", "ansible", "containers", "release", "readme", "bench", "soak"]') }}
+          "adoption", "recipes", "postgresql-12", "postgresql-13", "mariadb-12", "mariadb-13", "redis-12", "redis-13",
+          "ansible", "containers", "release", "readme", "bench", "soak"]') }}
     uses: ./.github/workflows/debian.yml
     with:
       name: ${{ matrix.check }}

@@ -22,9 +22,9 @@ const GATE_HELP = `pnpm gate [--list] [STEP...]: run the release gate, in about 
 
 const scheduledHelp = (): string => `pnpm scheduled [--list] [--soak-minutes N] NAME...: run scheduled checks
 
-  check    minutes   run it after a change to
+  check       minutes   run it after a change to
 ${scheduledChecks()
-  .map(({ name, subject, steps }) => `  ${name.padEnd(12)}${String(minutesOf(steps)).padStart(4)}   ${subject}`)
+  .map(({ name, subject, steps }) => `  ${name.padEnd(15)}${String(minutesOf(steps)).padStart(4)}   ${subject}`)
   .join('\n')}
 
   NAME               A check, the name of a step or its first words, or "all"

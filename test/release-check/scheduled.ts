@@ -65,6 +65,24 @@ function simulations(): readonly Check[] {
 
 const LIBVIRT = ['libvirt-daemon', 'libvirt-clients', 'openssh-server', 'qemu-system-x86'];
 
+const FAULTS_OF_LARGE_DATABASE = 'killed-primary,primary-power-cut,switchover,stopped-apply,abandoned-primary';
+const RELEASES = { 12: 'bookworm', 13: 'trixie' };
+
+const recipeTests = (recipes: string, release: string, files: string): string =>
+  `NYX_TEST_RECIPE=${recipes} NYX_TEST_RELEASE=${release} pnpm test slow ${files}`;
+
+/** The matrix of one database has about 90 faults for each protection, so each release needs a job of its own. */
+const databaseChecks = (database: string): readonly Check[] =>
+  Object.entries(RELEASES).map(([number, release]) => {
+    const matrix = recipeTests(database, release, 'recipes.test');
+    return check(`${database}-${number}`, "that database's driver or recipe, or the rule for two copies", [
+      step('devices', 55, `NYX_TEST_PROTECTION=devices ${matrix}`),
+      step('witness', 90, `NYX_TEST_PROTECTION=witness ${matrix}`),
+      step('large', 10, `NYX_TEST_DATABASE_MB=1000 NYX_TEST_FAULTS=${FAULTS_OF_LARGE_DATABASE} ${matrix}`),
+      step('upgrade', 10, recipeTests(database, release, 'database-upgrade.test')),
+    ]);
+  });
+
 const FEATURES: readonly Check[] = [
   check('ring', 'membership, links or timing', [
     step('fuzz', 2, 'pnpm fuzz membership'),
@@ -102,15 +120,18 @@ const FEATURES: readonly Check[] = [
     step('debian-12-unfenced', 8, 'NYX_TEST_RELEASE=bookworm NYX_TEST_UNFENCED=1 pnpm e2e adoption'),
     step('drbd', 30, 'pnpm e2e drbd-adoption'),
   ]),
-  check('recipes', 'a recipe, or the programs that agents call', [
-    ...['bookworm', 'trixie'].map((release) =>
+  check(
+    'recipes',
+    'a recipe, or the programs that agents call',
+    Object.values(RELEASES).map((release) =>
       step(
         release,
-        55,
-        `NYX_TEST_RECIPE=all NYX_TEST_RELEASE=${release} pnpm test slow recipes.test apache-recipe.test`,
+        20,
+        recipeTests('docker,scheduled-job,nfs,warm-standby', release, 'recipes.test apache-recipe.test'),
       ),
     ),
-  ]),
+  ),
+  ...['postgresql', 'mariadb', 'redis'].flatMap(databaseChecks),
   check('ansible', 'the Ansible role, or the commands and JSON that it uses', [step('role', 10, 'pnpm e2e ansible')]),
   check('containers', 'the container image, or the start and restart of a node', [
     step('guide', 5, 'pnpm e2e containers'),
