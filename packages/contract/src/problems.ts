@@ -34,8 +34,11 @@ export type StepDraft = Omit<NextStep, 'steps'>;
 /** A problem before it has an id and an acknowledgment. The defaults describe a warning that degrades the cluster. */
 export interface ProblemDraft {
   readonly kind: ProblemKind;
-  /** The values that identify the cause, in any language and on any node. A change ends an acknowledgment. */
-  readonly identity: readonly unknown[];
+  /**
+   * A list of the values that identify the cause, in any language and on any node. A change ends an acknowledgment. It is
+   * only hashed, and its type keeps other code from reading it.
+   */
+  readonly identity: object;
   readonly state?: HealthState;
   readonly severity?: HealthSeverity;
   readonly code?: string;
@@ -87,9 +90,6 @@ export const problemOn = (node: string, { code, message, remedy }: Warning): Nod
   remedy,
   nodes: [node],
 });
-
-/** A warning, with the fields in which its problem differs from the default. */
-export type DetailedWarning = Warning & { readonly problem?: Partial<ProblemDraft> };
 
 export const nextStepOf = (
   text: string,

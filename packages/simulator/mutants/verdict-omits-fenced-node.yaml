@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/verdict-follows-the-world.t
 edits:
   - file: packages/crm/src/status/verdict/cluster-problems.ts
     find: |
-      nodeProblems(facts, node).map(
+      (node) => nodeProblems(facts, node)
     replace: |
-      (node.state === 'fenced' ? [] : nodeProblems(facts, node)).map(
+      (node) => (node.state === 'fenced' ? [] : nodeProblems(facts, node))

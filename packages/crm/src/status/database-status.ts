@@ -2,13 +2,13 @@
 
 import { type ReplicatedDatabase, replicatedDatabases } from '@nyx/config';
 import type { DatabaseCopyStatus, DatabaseStatus } from '@nyx/contract';
-import type { DetailedWarning } from '@nyx/contract/problems';
 import { inSteps, joinSentences, quoted, t } from '@nyx/foundation';
 import { copyFlaw, firstPrimary, keepsDatabaseRecords } from '../replicated/rules/database-copies.ts';
 import { type ClusterState, type ConfiguredState, isNodeOnline } from '../replicated/state/cluster-state.ts';
 import { recordOf, reportOf } from '../replicated/state/databases.ts';
 import { stateOf } from '../replicated/state/instance-queries.ts';
 import { warning } from '../reporting/warning.ts';
+import type { DetailedWarning } from './verdict/problem.ts';
 import type { StatusInput } from './view-input.ts';
 
 const isServing = (state: ClusterState, { primitive }: ReplicatedDatabase, node: string): boolean =>

@@ -2,7 +2,7 @@
 
 import { type ReplicatedDisk, replicatedDisks } from '@nyx/config';
 import type { ReplicaStatus, Warning } from '@nyx/contract';
-import { type DetailedWarning, nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
+import { nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
 import { inSteps, listedInFull, t } from '@nyx/foundation';
 import { isOnline } from '../replicated/machines/node-machine.ts';
 import { replicasKeptDown } from '../replicated/rules/held-replicas.ts';
@@ -11,6 +11,7 @@ import { claimantOf } from '../replicated/state/overrides.ts';
 import { isInSync, nodeAheadOf } from '../replicated/state/volume-standing.ts';
 import { phraseText } from '../reporting/phrases.ts';
 import { warning } from '../reporting/warning.ts';
+import type { DetailedWarning } from './verdict/problem.ts';
 import type { StatusInput } from './view-input.ts';
 
 const replicasOf = ({ state }: StatusInput, disk: ReplicatedDisk): ReplicaStatus[] =>

@@ -3,11 +3,12 @@
  */
 
 import { withoutNumber } from '@nyx/config';
-import { type DetailedWarning, nextStepOf } from '@nyx/contract/problems';
+import { nextStepOf } from '@nyx/contract/problems';
 import { t } from '@nyx/foundation';
 import { isInStandby, isNodeOnline } from '../replicated/state/cluster-state.ts';
 import { listFailures } from '../replicated/state/failures.ts';
 import { warning } from '../reporting/warning.ts';
+import type { DetailedWarning } from './verdict/problem.ts';
 import type { StatusInput } from './view-input.ts';
 
 /** Returns their names. Excludes joining and removed nodes, which the scheduler also treats as being in standby. */

@@ -22,7 +22,7 @@ import { fencingStatus } from './fencing-status.ts';
 import { replicaStatuses } from './replica-status.ts';
 import { resourceStatuses } from './resource-status.ts';
 import { standingByOnFail } from './standby-on-fail.ts';
-import { collectHealthFacts, type HealthFacts } from './verdict/health-facts.ts';
+import { type BareStatus, collectHealthFacts } from './verdict/health-facts.ts';
 import { withVerdict } from './verdict/verdict.ts';
 import type { StatusInput } from './view-input.ts';
 import { describeNodeWaitWithRemedy } from './waits.ts';
@@ -43,7 +43,7 @@ const FAILURES_SHOWN = 100;
 export const statusView = (input: StatusInput): StatusView =>
   withVerdict(collectHealthFacts(input, statusWithoutVerdict(input)));
 
-export function statusWithoutVerdict(input: StatusInput): HealthFacts['status'] {
+export function statusWithoutVerdict(input: StatusInput): BareStatus {
   const { state, membership } = input;
   const resources = resourceStatuses(input);
   const witness = witnessStatus(input);

@@ -6,7 +6,7 @@
  */
 
 import { isPromotable, placedPrimitives } from '@nyx/config';
-import { type DetailedWarning, nextStepOf } from '@nyx/contract/problems';
+import { nextStepOf } from '@nyx/contract/problems';
 import { durationInWords, joinSentences, listed, t } from '@nyx/foundation';
 import { absenceTimeoutMs } from '../dc/fencing/absence-watch.ts';
 import { fencingGracePeriodOf } from '../dc/fencing/delay.ts';
@@ -29,6 +29,7 @@ import { hasCode, renderPhrase } from '../reporting/phrases.ts';
 import { isOrAre } from '../reporting/template.ts';
 import { warning } from '../reporting/warning.ts';
 import { runningPeerAdvice } from './running-peers.ts';
+import type { DetailedWarning } from './verdict/problem.ts';
 import type { StatusInput } from './view-input.ts';
 import { awaitsWatchdogOf, describeWitnessWait, hasPeerWon, lacksWin, witnessStatus } from './witness-status.ts';
 

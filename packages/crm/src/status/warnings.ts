@@ -12,8 +12,8 @@ import {
   withoutNumber,
 } from '@nyx/config';
 import type { ResourceStatus, Warning } from '@nyx/contract';
-import { type DetailedWarning, nextStepOf, type StepDraft } from '@nyx/contract/problems';
-import { inSteps, joinSentences, listed, listedInFull, t, translated } from '@nyx/foundation';
+import { nextStepOf, type StepDraft } from '@nyx/contract/problems';
+import { inSteps, joinSentences, listed, listedInFull, type NyxErrorCode, t, translated } from '@nyx/foundation';
 import { volumesNeedingPacemaker } from '../health/pacemaker-handlers.ts';
 import { pendingAbsentNodes } from '../replicated/apply/nodes/presence.ts';
 import { isOnline } from '../replicated/machines/node-machine.ts';
@@ -37,6 +37,7 @@ import { databaseWarnings } from './database-status.ts';
 import { isChecked } from './fencing-status.ts';
 import { replicaWarnings } from './replica-status.ts';
 import { standbyWarnings } from './standby-on-fail.ts';
+import type { DetailedWarning, Subject } from './verdict/problem.ts';
 import type { StatusInput } from './view-input.ts';
 import { describeRecoveryRisk, waitWarnings } from './waits.ts';
 import { awaitsWatchdogOf, hasPeerWon, lacksWin, witnessStatus } from './witness-status.ts';
@@ -72,6 +73,14 @@ export function warningsOf(input: StatusInput, resources: readonly ResourceStatu
   ];
 }
 
+/** A node reports the subject of a problem as text. These codes have one that other problems refer to. */
+const REPORTED_SUBJECTS: Readonly<Record<string, (text: string) => Subject>> = {
+  NYX_CLUSTER_LINK_UNUSABLE: (text) => ({ type: 'link', link: Number(text) }),
+  NYX_CLUSTER_DATAGRAMS_REJECTED: (text) => ({ type: 'sender', nameOrAddress: text }),
+  NYX_HOST_SECRET_MISSING: (text) => ({ type: 'secrets', names: [text] }),
+  NYX_HOST_SECRET_WRITABLE: (text) => ({ type: 'secrets', names: text.split(' ') }),
+} satisfies Partial<Record<NyxErrorCode, (text: string) => Subject>>;
+
 /** Merges the lists of the online nodes in the order of their names, so that all members show the same. */
 function reportedProblems({ state, self, isCurrent, ownProblems }: StatusInput): DetailedWarning[] {
   const peers = reportingOf(state).nodeProblems.filter(
@@ -90,7 +99,13 @@ function reportedProblems({ state, self, isCurrent, ownProblems }: StatusInput):
       code,
       message,
       remedy,
-      problem: { identity: [code, subject], nodes, reportedBy, ...(isCritical && { severity: 'critical' }) },
+      problem: {
+        ...(REPORTED_SUBJECTS[code] && { subject: REPORTED_SUBJECTS[code](subject) }),
+        identity: [code, subject],
+        nodes,
+        reportedBy,
+        ...(isCritical && { severity: 'critical' }),
+      },
     }));
 }
 
@@ -235,7 +250,8 @@ function fencingWarnings(input: StatusInput): DetailedWarning[] {
         translated(defect.remedy),
         t`Until then, Nyx does not use the device. To change it, run: [[nyxctl config edit]]`,
       ]);
-      const problem = { identity: [device.id], nodes: device.targets };
+      const subject = { type: 'device', device: device.id, fault: 'unsafe' } as const;
+      const problem = { subject, identity: [device.id], nodes: device.targets };
       warnings.push({ ...warning('NYX_CONFIG_UNSAFE_FENCE_DEVICE', defect.problem, remedy), problem });
       continue;
     }
@@ -250,6 +266,11 @@ function fencingWarnings(input: StatusInput): DetailedWarning[] {
       ...warning('NYX_CLUSTER_FENCING_FAILS', `${summary}: ${renderPhrase(error)}`, nextStep.text),
       // The wording of an agent's error changes between checks, which must not end an acknowledgment.
       problem: {
+        subject: {
+          type: 'device',
+          device: device.id,
+          fault: record.distrustReason === null ? 'failing' : 'distrusted',
+        },
         identity: [device.id, record.distrustReason !== null],
         summary,
         error: renderPhrase(error),
@@ -398,7 +419,10 @@ const launchWarnings = ({ state, configuration }: StatusInput): DetailedWarning[
     .filter(({ node }) => !findNode(state, node)?.launchError)
     .map((instance) => ({
       ...warning('NYX_CLUSTER_LAUNCH_FAILED', describeLaunchFailure(instance)),
-      problem: { identity: [instance.resource, instance.node, instance.state, instance.launchFailure?.reason] },
+      problem: {
+        subject: { type: 'launch', resource: withoutNumber(instance.resource), node: instance.node },
+        identity: [instance.resource, instance.node, instance.state, instance.launchFailure?.reason],
+      },
     }));
 
 const banWarnings = ({ state }: StatusInput): DetailedWarning[] =>

@@ -1,10 +1,12 @@
 /** Suspended I/O is the only sign that a service with running resources is down, so the status must show it at once. */
-import { completeProblem, type ProblemDraft } from '@nyx/contract/problems';
+import { completeProblem } from '@nyx/contract/problems';
 import { toEnglish } from '@nyx/foundation';
 import { expect, test } from 'vitest';
 import { phrase } from '../../src/reporting/phrases.ts';
+import { rootProblems } from '../../src/status/verdict/causes.ts';
 import type { HealthFacts } from '../../src/status/verdict/health-facts.ts';
-import { withOutages } from '../../src/status/verdict/outage-problems.ts';
+import { outageProblems } from '../../src/status/verdict/outage-problems.ts';
+import type { Problem } from '../../src/status/verdict/problem.ts';
 
 const reason = phrase('io-suspended', { resource: 'data', node: 'alpha', lost: 'beta' });
 const cause = { type: 'replica-frozen', reason, remedy: phrase('recover-if-off', { lost: 'beta' }), lostNode: 'beta' };
@@ -12,26 +14,26 @@ const frozen = { health: { is: 'down', cause }, isCritical: true };
 const facts = {
   assessments: new Map(['data', 'site'].map((id) => [id, frozen])),
   servicesWith: () => ['site'],
-  probeProblems: [],
   recoveryAdviceFor: () => null,
   attemptFor: () => null,
   movesForRoom: () => [],
 } as unknown as HealthFacts;
-const fencing: ProblemDraft = {
+const fencing: Problem = {
   kind: 'fencing',
+  subject: { type: 'member', node: 'beta' },
   identity: [],
   summary: 'Failover is blocked.',
   nodes: ['beta'],
   nextStep: null,
 };
 
-test.each<[string, ProblemDraft[]]>([
+test.each<[string, Problem[]]>([
   ['no other problem', []],
   ['fencing that has failed with an error', [{ ...fencing, error: 'no answer' }]],
   ['fencing that has a cause of its own', [{ ...fencing, causes: ['No device works.'] }]],
   ['fencing that needs no explanation', [{ ...fencing, isSelfExplanatory: true }]],
 ])('is named once, and not among the details, beside %s', (_, problems) => {
-  const completed = withOutages(facts, problems).map((draft) =>
+  const completed = rootProblems(facts, [...problems, ...outageProblems(facts)]).map((draft) =>
     completeProblem(draft, { names: new Set(['data', 'site']), nodes: [], seenBy: '' }),
   );
   const shown = toEnglish(completed.map(({ summary, cause }) => `${summary} ${cause}`).join(' '));

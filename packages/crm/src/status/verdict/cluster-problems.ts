@@ -1,16 +1,18 @@
 /** The problems of the membership, the nodes and the links, and those that the warnings describe. */
 
-import { devicesFor, isPromotable, replicatedDisks } from '@nyx/config';
+import { isPromotable, replicatedDisks } from '@nyx/config';
 import type { FencingStatus, NodeStatus } from '@nyx/contract';
-import { draftOf, nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
-import { inSteps, type NyxErrorCode, t } from '@nyx/foundation';
+import { draftOf, nextStepOf } from '@nyx/contract/problems';
+import { type NyxErrorCode, t } from '@nyx/foundation';
 import { remedyOfUnusableLink } from '../../member/ring-problems.ts';
 import type { Rejection } from '../rejected-peers.ts';
 import type { HealthFacts } from './health-facts.ts';
+import { isOn, type Problem } from './problem.ts';
 import { describeRequest } from './resource-problems.ts';
+import { isMissingSecret } from './secret-problems.ts';
 
 /** The warnings whose problem is more than a plain warning. */
-const WARNING_PROBLEMS: Readonly<Record<string, Partial<ProblemDraft>>> = {
+const WARNING_PROBLEMS: Readonly<Record<string, Partial<Problem>>> = {
   NYX_CLUSTER_STATE_INCONSISTENT: { kind: 'manager', severity: 'critical', state: 'no-redundancy' },
   NYX_CLUSTER_MESSAGE_INVALID: { kind: 'manager' },
   NYX_CLUSTER_MESSAGE_UNSENT: { kind: 'manager' },
@@ -37,66 +39,28 @@ const WARNING_PROBLEMS: Readonly<Record<string, Partial<ProblemDraft>>> = {
   NYX_API_AUDIT_NOT_STORED: { kind: 'security' },
   NYX_API_CERTIFICATE_INVALID: { kind: 'security' },
   NYX_API_CERTIFICATE_EXPIRING: { kind: 'security' },
-} satisfies Partial<Record<NyxErrorCode, Partial<ProblemDraft>>>;
+} satisfies Partial<Record<NyxErrorCode, Partial<Problem>>>;
 
-export function clusterProblems(facts: HealthFacts): readonly ProblemDraft[] {
-  const warned = warningProblems(facts);
+/** `warned` are the problems of all warnings. Those that another problem quotes are left out. */
+export function clusterProblems(facts: HealthFacts, warned: readonly Problem[]): readonly Problem[] {
   const membership = membershipProblems(facts, warned);
-  const unfenced = warned.flatMap(({ kind, nodes = [] }) => (kind === 'fencing' ? nodes : []));
-  // The absent nodes are the cause of lost quorum, and a failing device is the cause of failed fencing.
-  const nodes = membership.length > 0 ? [] : facts.status.nodes.filter(({ name }) => !unfenced.includes(name));
-  const covered: readonly unknown[] = rejectionsIn(facts).flatMap(({ covers }) => covers);
-  const isRepeated = ({ kind, code, identity, nodes: targets }: ProblemDraft): boolean =>
-    kind === 'quorum' ||
-    (code === 'NYX_CLUSTER_DATAGRAMS_REJECTED' && identity.some((subject) => covered.includes(subject))) ||
-    (code !== undefined && code === membership[0]?.code) ||
-    (kind === 'device' && unfenced.some((name) => targets?.includes(name)));
-  // Devices that share a management network fail with the same error as the fencing, so theirs is shown on request.
-  const fencingErrors = warned.flatMap(({ kind, error }) => (kind === 'fencing' && error) || []);
-  const withoutRepeatedError = (problem: ProblemDraft): ProblemDraft => {
-    const { error, ...rest } = problem;
-    if (!error || problem.kind !== 'device' || fencingErrors.length === 0) return problem;
-    return fencingErrors.includes(error) ? rest : { ...rest, details: [t`Error: ${error}`] };
-  };
+  const covered = rejectionsIn(facts).flatMap(({ covers }) => covers);
+  const isQuoted = (problem: Problem): boolean =>
+    problem.kind === 'quorum' ||
+    problem.code === membership[0]?.code ||
+    (problem.subject.type === 'sender' && covered.includes(problem.subject.nameOrAddress)) ||
+    facts.links.some((link) => isEndOf(link, problem));
   return [
     ...membership,
-    ...warned
-      .filter((problem) => !isRepeated(problem) && !facts.links.some((link) => isCauseOf(link, problem)))
-      .map(withoutRepeatedError),
-    ...nodes.flatMap((node) =>
-      nodeProblems(facts, node).map((problem) => ({ ...problem, ...adviceIfHeard(facts, node, problem) })),
-    ),
+    ...warned.filter((problem) => !isQuoted(problem) && !isMissingSecret(problem)),
+    ...facts.status.nodes.flatMap((node) => nodeProblems(facts, node)),
     ...linkProblems(facts, warned),
-  ].map((problem) => withRunningPeer(facts, problem));
+  ];
 }
 
-/** Replaces the step and the details of a problem about an absent node that is running, which may advise a recovery. */
-function withRunningPeer(facts: HealthFacts, problem: ProblemDraft): ProblemDraft {
-  const { kind, nodes = [], nextStep } = problem;
-  const { status, configuration, hasPeerWon, stepsIfRunning } = facts;
-  if (!nextStep || !['quorum', 'fencing', 'node'].includes(kind)) return problem;
-  const absent = status.nodes.filter(({ name, state }) => nodes.includes(name) && ABSENT.includes(state));
-  const [running] = absent.flatMap(({ name }) => {
-    const steps = stepsIfRunning(name);
-    return steps ? [{ name, steps }] : [];
-  });
-  if (!running || (kind === 'quorum' && rejectionsIn(facts).length > 0)) return problem;
-  const { name, steps } = running;
-  // The steps for a new cluster, and for a node that has lost at the witness, still apply and have no recovery.
-  if (kind === 'quorum' && (status.configuration.version === 0 || hasPeerWon))
-    return { ...problem, nextStep: nextStepOf(inSteps([nextStep.text, ...steps.slice(-1)])) };
-  const [device] = kind === 'fencing' && configuration ? devicesFor(configuration, name) : [];
-  const repair = device
-    ? [
-        t`If ${name} cannot rejoin, repair its fence device, so that Nyx can fence it. To test the device, run: [[nyxctl fence-device test ${device.id}]]`,
-      ]
-    : [];
-  return { ...problem, details: [], nextStep: nextStepOf(inSteps([...steps, ...repair])) };
-}
+export const ABSENT: readonly NodeStatus['state'][] = ['lost', 'fencing', 'fenced', 'left', 'never-seen'];
 
-const ABSENT: readonly NodeStatus['state'][] = ['lost', 'fencing', 'fenced', 'left', 'never-seen'];
-
-const rejectionsIn = ({ status, rejectionOf }: HealthFacts): readonly Rejection[] =>
+export const rejectionsIn = ({ status, rejectionOf }: HealthFacts): readonly Rejection[] =>
   status.nodes.flatMap(({ name, state }) => (ABSENT.includes(state) && rejectionOf(name)) || []);
 
 const rejectionAdvice = ({ cause, remedy }: Rejection) => ({
@@ -105,8 +69,12 @@ const rejectionAdvice = ({ cause, remedy }: Rejection) => ({
   nextStep: nextStepOf(remedy),
 });
 
-const warningProblems = ({ warnings }: HealthFacts): readonly ProblemDraft[] =>
-  warnings.map((each) => ({ ...draftOf(each), ...WARNING_PROBLEMS[each.code], ...each.problem }));
+export const warningProblems = ({ warnings }: HealthFacts): readonly Problem[] =>
+  warnings.map((each) => {
+    const [node] = each.problem?.nodes ?? [];
+    const subject = node === undefined ? ({ type: 'cluster' } as const) : ({ type: 'host', node } as const);
+    return { ...draftOf(each), subject, ...WARNING_PROBLEMS[each.code], ...each.problem };
+  });
 
 /** Whether a recovery can give up an absent node's writes. Without a witness, DRBD needs `--use-local-data` for that. */
 function mayPromoteStaleData({ configuration, status }: HealthFacts): boolean {
@@ -115,26 +83,17 @@ function mayPromoteStaleData({ configuration, status }: HealthFacts): boolean {
   return configuration.resources.some(({ id }) => isPromotable(configuration, id) && !guarded.has(id));
 }
 
-function membershipProblems(facts: HealthFacts, warned: readonly ProblemDraft[]): readonly ProblemDraft[] {
+function membershipProblems(facts: HealthFacts, warned: readonly Problem[]): readonly Problem[] {
   const { manager, quorum, seenBy, nodes, configuration } = facts.status;
   const wait = warned.find(({ kind }) => kind === 'quorum');
   const services = facts.services.map(({ id }) => id);
-  const own = { kind: 'manager', identity: [manager.state], state: 'unknown', nodes: [seenBy], services } as const;
+  const shared = { subject: { type: 'membership' }, services } as const;
+  const own = { ...shared, kind: 'manager', identity: [manager.state], state: 'unknown', nodes: [seenBy] } as const;
   if (manager.state === 'refused') {
-    const refusal = warned.find(({ code }) => code === facts.refusalCode);
-    const nextStep =
-      refusal?.nextStep ?? nextStepOf(t`Check the log on ${seenBy}: [[${seenBy}# journalctl -u nyxd -n 20]]`);
+    const { code, nextStep: remedy } = warned.find((each) => each.code === facts.refusalCode) ?? {};
+    const nextStep = remedy ?? nextStepOf(t`Check the log on ${seenBy}: [[${seenBy}# journalctl -u nyxd -n 20]]`);
     const summary = t`${seenBy} cannot join the cluster.`;
-    return [
-      {
-        ...own,
-        ...(refusal?.code && { code: refusal.code }),
-        severity: 'critical',
-        summary,
-        causes: [manager.reason],
-        nextStep,
-      },
-    ];
+    return [{ ...own, ...(code && { code }), severity: 'critical', summary, causes: [manager.reason], nextStep }];
   }
   if (wait || !quorum.quorate) {
     const remedy = wait?.nextStep?.text ?? t`Start or reconnect the missing nodes.`;
@@ -144,6 +103,7 @@ function membershipProblems(facts: HealthFacts, warned: readonly ProblemDraft[])
     const [rejection] = rejectionsIn(facts);
     return [
       {
+        ...shared,
         kind: 'quorum',
         ...(wait?.code && { code: wait.code }),
         identity: [],
@@ -165,7 +125,6 @@ function membershipProblems(facts: HealthFacts, warned: readonly ProblemDraft[])
           details: [t`If ${rejection.peer} is in fact powered off, the datagrams are forged.`, remedy],
         }),
         nodes: nodes.filter(({ state }) => !['online', 'standby', 'joining'].includes(state)).map(({ name }) => name),
-        services,
       },
     ];
   }
@@ -182,7 +141,7 @@ function fencingProblem(
   { countdownFor, conditionOf }: HealthFacts,
   { name, pending }: NodeStatus,
   { state, reason }: FencingStatus['pending'][number],
-): Pick<ProblemDraft, 'summary'> & Partial<ProblemDraft> {
+): Pick<Problem, 'summary'> & Partial<Problem> {
   if (conditionOf(name) !== 'lost') return { summary: t`${name} must be fenced.`, causes: [reason, pending] };
   const countdown = countdownFor(name);
   const summary =
@@ -197,8 +156,9 @@ const uncheckedResources = ({ assessments }: HealthFacts): readonly string[] =>
   [...assessments].flatMap(([id, { health }]) => (health.is === 'unknown' ? id : []));
 
 /** The ring delivers no messages while it waits for a member, so no service can be recovered meanwhile. */
-const unresponsiveProblem = (facts: HealthFacts, name: string): ProblemDraft => ({
+const unresponsiveProblem = (facts: HealthFacts, name: string): Problem => ({
   kind: 'node',
+  subject: { type: 'member', node: name },
   identity: ['unresponsive'],
   ...(uncheckedResources(facts).length > 0 ? { state: 'unknown', severity: 'unknown' } : { state: 'no-redundancy' }),
   summary: t`${name} is not responding.`,
@@ -210,7 +170,7 @@ const unresponsiveProblem = (facts: HealthFacts, name: string): ProblemDraft => 
 });
 
 /** The services on the node cannot be checked until its manager is back, and are no problem of their own. */
-function managerProblem(facts: HealthFacts, name: string): Pick<ProblemDraft, 'summary'> & Partial<ProblemDraft> {
+function managerProblem(facts: HealthFacts, name: string): Pick<Problem, 'summary'> & Partial<Problem> {
   const unchecked = uncheckedResources(facts);
   const countdown = facts.countdownFor(name);
   return {
@@ -221,24 +181,35 @@ function managerProblem(facts: HealthFacts, name: string): Pick<ProblemDraft, 's
   };
 }
 
-/** An absent node that can be heard is running, so its step is not to start it. */
-function adviceIfHeard(facts: HealthFacts, { name, state }: NodeStatus, { nextStep }: ProblemDraft) {
-  if (nextStep === null || !ABSENT.includes(state)) return {};
+/** Says how to bring an absent node back. A node that can be heard is running, so its step is not to start it. */
+function returnAdvice(facts: HealthFacts, { name, state }: NodeStatus): Pick<Problem, 'nextStep'> {
   const rejection = facts.rejectionOf(name);
   if (rejection) return rejectionAdvice(rejection);
   // Its links would not tell: they count as up for a while after a shutdown.
-  if (!facts.isInRing(name)) return {};
-  const text = t`nyxd runs on ${name}, but has not joined. To see why, run there: [[${name}# nyxctl status]]`;
+  if (facts.isInRing(name)) {
+    const text = t`nyxd runs on ${name}, but has not joined. To see why, run there: [[${name}# nyxctl status]]`;
+    return { nextStep: nextStepOf(text) };
+  }
+  if (state === 'fenced' && facts.canPowerOn(name) && facts.canStoreCommands) {
+    const text = t`If ${name} is off, fix the cause and run: [[nyxctl node power-on ${name}]]. If it has booted, check its network and run there: [[${name}# systemctl start nyxd]]`;
+    return { nextStep: nextStepOf(text, { type: 'power-on', node: name }) };
+  }
+  const text = t`Make sure that ${name} is powered on and connected, and run there: [[${name}# systemctl start nyxd]]`;
   return { nextStep: nextStepOf(text) };
 }
 
-function nodeProblems(facts: HealthFacts, node: NodeStatus): readonly ProblemDraft[] {
+function nodeProblems(facts: HealthFacts, node: NodeStatus): readonly Problem[] {
   const { status, absenceOf, conditionOf } = facts;
   const { name, state, pending } = node;
-  const about = { kind: 'node', identity: [state, absenceOf(name)], nodes: [name], causes: [pending] } as const;
-  const start = nextStepOf(
-    t`Make sure that ${name} is powered on and connected, and run there: [[${name}# systemctl start nyxd]]`,
-  );
+  const subject = { type: 'member', node: name } as const;
+  const about = {
+    kind: 'node',
+    subject,
+    identity: [state, absenceOf(name)],
+    nodes: [name],
+    causes: [pending],
+  } as const;
+  const absent = (summary: string): Problem => ({ ...about, summary, ...returnAdvice(facts, node) });
   const fencing = status.fencing.pending.find(({ target }) => target === name);
   if (fencing) {
     const wording = fencingProblem(facts, node, fencing);
@@ -248,22 +219,15 @@ function nodeProblems(facts: HealthFacts, node: NodeStatus): readonly ProblemDra
   switch (state) {
     case 'lost':
     case 'fencing':
-      return [{ ...about, severity: 'critical', summary: t`${name} is not responding.`, nextStep: start }];
-    case 'fenced': {
+      return [{ ...absent(t`${name} is not responding.`), severity: 'critical' }];
+    case 'fenced':
       // With a witness, the node may only have stopped its resources.
-      const summary = status.witness
-        ? t`${name} counts as fenced and has not rejoined.`
-        : t`${name} was fenced and has not rejoined.`;
-      const powerOn = nextStepOf(
-        t`If ${name} is off, fix the cause and run: [[nyxctl node power-on ${name}]]. If it has booted, check its network and run there: [[${name}# systemctl start nyxd]]`,
-        { type: 'power-on', node: name },
-      );
-      return [{ ...about, summary, nextStep: facts.canPowerOn(name) && facts.canStoreCommands ? powerOn : start }];
-    }
+      if (status.witness) return [absent(t`${name} counts as fenced and has not rejoined.`)];
+      return [absent(t`${name} was fenced and has not rejoined.`)];
     case 'left':
-      return [{ ...about, summary: t`${name} has left the cluster.`, nextStep: start }];
+      return [absent(t`${name} has left the cluster.`)];
     case 'never-seen':
-      return [{ ...about, summary: t`${name} has not been seen yet.`, nextStep: start }];
+      return [absent(t`${name} has not been seen yet.`)];
     case 'joining':
       if (conditionOf(name) === 'manager-gone') return [{ ...about, nextStep: null, ...managerProblem(facts, name) }];
       return [{ ...about, summary: t`${name} is joining the cluster.`, nextStep: null }];
@@ -284,18 +248,17 @@ function nodeProblems(facts: HealthFacts, node: NodeStatus): readonly ProblemDra
 }
 
 /** Whether the problem says that a node cannot use its end of the link that is down. */
-const isCauseOf = (outage: HealthFacts['links'][number], { code, identity, nodes = [] }: ProblemDraft): boolean =>
-  code === ('NYX_CLUSTER_LINK_UNUSABLE' satisfies NyxErrorCode) &&
-  identity.includes(String(outage.link)) &&
-  nodes.some((node) => outage.nodes.includes(node));
+const isEndOf = ({ link, nodes }: HealthFacts['links'][number], problem: Problem): boolean =>
+  problem.subject.type === 'link' && problem.subject.link === link && nodes.some((node) => isOn(problem, node));
 
-const linkProblems = ({ links }: HealthFacts, warned: readonly ProblemDraft[]): readonly ProblemDraft[] =>
+const linkProblems = ({ links }: HealthFacts, warned: readonly Problem[]): readonly Problem[] =>
   links.map((outage) => {
     const { link, nodes, since } = outage;
-    const causes = warned.filter((problem) => isCauseOf(outage, problem));
+    const causes = warned.filter((problem) => isEndOf(outage, problem));
     const remedy = t`Check the cable, the interfaces and the firewall of link ${link} on both nodes.`;
     return {
       kind: 'link',
+      subject: { type: 'link', link },
       identity: [link, since],
       summary: t`Link ${link} between ${nodes[0]} and ${nodes[1]} is down.`,
       causes: causes.map(({ summary }) => summary),

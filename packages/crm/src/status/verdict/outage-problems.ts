@@ -1,7 +1,7 @@
-/** The problems of resources that are down or could not fail over. Each is added to the problem that causes it, if any. */
+/** The problems of resources that are down, and their steps. */
 
 import type { HealthState } from '@nyx/contract';
-import { nextStepOf, type ProblemDraft, type StepDraft, worstState } from '@nyx/contract/problems';
+import { nextStepOf, type StepDraft, worstState } from '@nyx/contract/problems';
 import {
   inSteps,
   joinSentences,
@@ -13,16 +13,10 @@ import {
   withPeriod,
 } from '@nyx/foundation';
 import { hasFailedToStart, type ResourceAssessment } from '../../health/services.ts';
-import { hasCode, renderPhrase } from '../../reporting/phrases.ts';
-import {
-  describeOutageCause,
-  type GapCause,
-  type OutageCause,
-  type RecordedGap,
-} from '../../reporting/service-events.ts';
-import { redundancyAdvice } from '../replica-status.ts';
-import { pinAdvice } from './ban-problems.ts';
+import { renderPhrase } from '../../reporting/phrases.ts';
+import { describeOutageCause, type OutageCause } from '../../reporting/service-events.ts';
 import type { HealthFacts } from './health-facts.ts';
+import { about, type Problem } from './problem.ts';
 import { type StatedCondition, stateSentence } from './wording.ts';
 
 export const explainStep = (resource: string): StepDraft =>
@@ -53,85 +47,65 @@ export function outageCondition({ health, isPlanned }: ResourceAssessment): Stat
   return isPlanned ? 'starting' : 'down';
 }
 
-const UNFIT: NyxErrorCode = 'NYX_CLUSTER_NODE_UNFIT';
-
 const OUTAGE_STATES: Readonly<Partial<Record<StatedCondition, HealthState>>> = {
   down: 'down',
   starting: 'down',
   served: 'degraded',
 };
 
-/** Returns the problems together with the outages. */
-export function withOutages(facts: HealthFacts, problems: readonly ProblemDraft[]): readonly ProblemDraft[] {
+/** Returns one problem for the resources that are down for the same reason. */
+export function outageProblems(facts: HealthFacts): readonly Problem[] {
   const outages = [...facts.assessments].flatMap(([id, assessment]) => {
     const { health, fault, isCritical, isPlanned } = assessment;
     const condition = fault && !isPlanned ? 'served' : outageCondition(assessment);
     if (condition === null) return [];
     const cause = health.is === 'down' ? health.cause : (fault?.cause ?? null);
-    const state = OUTAGE_STATES[condition] ?? 'unknown';
-    return [{ id, condition, cause, state, isCritical }];
-  });
-  const blocking = problems.filter(({ kind }) => kind === 'quorum' || kind === 'fencing' || kind === 'node');
-  const blockerOf = ({ id, cause }: (typeof outages)[number]): ProblemDraft | undefined => {
     // The problem of the absent node would hide the advice about its data.
-    const node = cause && !facts.recoveryAdviceFor(id) && awaitedNode(cause);
-    const blocker = blocking.find(({ kind, nodes }) => kind === 'quorum' || (node && nodes?.includes(node)));
-    // A cleanup or a restart cannot help on an unfit node.
-    const place = cause && 'node' in cause ? cause.node : '';
-    return blocker ?? blocking.find(({ code, nodes }) => code === UNFIT && nodes?.includes(place));
-  };
-  const blocked = Map.groupBy(outages, blockerOf);
-  const extended = problems.map((problem): ProblemDraft => {
-    const caused = blocked.get(problem);
-    if (!caused) return problem;
-    const effects = [...Map.groupBy(caused, ({ condition }) => condition)].map(([condition, all]) =>
-      stateSentence(condition, idsOf(all)),
-    );
-    // Only one cause is shown at once. Suspended I/O must not be hidden, because its resources look healthy.
-    const frozen = caused.flatMap(({ cause }) => (cause?.type === 'replica-frozen' ? renderPhrase(cause.reason) : []));
-    const summary = [...new Set(frozen)].reduce(
-      (text, why) => joinSentences([text, why].map(withPeriod)),
-      problem.summary,
-    );
-    const services = problem.services ?? facts.servicesWith(idsOf(caused));
-    // The headline names the services, but not the resources that only support them.
-    const isInHeadline = includesAll(services, idsOf(caused));
-    const causes = [...(problem.causes ?? []), ...(isInHeadline ? [] : effects)];
-    // A service that still answers is not down, but nothing recovers it until the problem is solved.
-    const state = worstState([...caused, { state: 'no-redundancy' }]);
-    return { ...problem, state, severity: 'critical', summary, services, causes };
+    const awaited = cause && !facts.recoveryAdviceFor(id) ? awaitedNode(cause) : null;
+    return [{ id, condition, cause, awaited, isCritical }];
   });
-  const byCause = Map.groupBy(blocked.get(undefined) ?? [], ({ id: _, ...rest }) => JSON.stringify(rest));
-  const own = [...byCause.values()].flatMap((all) =>
-    all.slice(0, 1).map(({ id, condition, cause, state, isCritical }): ProblemDraft => {
-      const isMinor = condition === 'starting' || !isCritical;
+  return [...Map.groupBy(outages, ({ id: _, ...rest }) => JSON.stringify(rest)).values()].flatMap((alike) =>
+    alike.slice(0, 1).map(({ id, condition, cause, awaited, isCritical }): Problem => {
+      const resources = alike.map((each) => each.id);
+      const state = OUTAGE_STATES[condition] ?? 'unknown';
+      const step = withMoveForRoom(facts, id, outageStep(facts, id, cause));
       return {
         kind: 'outage',
-        identity: [idsOf(all), cause?.type],
+        subject: { type: 'outage', resources, condition, state, cause, awaited },
+        identity: [resources, cause?.type],
         state,
-        severity: condition === 'unknown' ? 'unknown' : isMinor ? 'warning' : 'critical',
-        summary: stateSentence(condition, idsOf(all)),
-        causes: [cause ? causeText(cause, all.length) : unknownReason(facts, id)],
-        nextStep: withCausingChange(
-          withMoveForRoom(facts, id, outageStep(facts, id, cause)),
-          facts.assessments.get(id),
-        ),
+        severity:
+          condition === 'unknown' ? 'unknown' : condition === 'starting' || !isCritical ? 'warning' : 'critical',
+        summary: stateSentence(condition, resources),
+        causes: [cause ? causeText(cause, resources.length) : unknownReason(facts, id)],
+        nextStep: withCausingChange(step, facts.assessments.get(id)),
         ...facts.attemptFor(id),
-        services: facts.servicesWith(idsOf(all)),
+        services: facts.servicesWith(resources),
         nodes: cause && 'node' in cause ? [cause.node] : [],
         ...(cause?.type === 'replica-frozen' && { code: 'NYX_CLUSTER_DATA_FROZEN' satisfies NyxErrorCode }),
         ...(cause?.type === 'failed' && { failure: cause }),
       };
     }),
   );
-  return [...extended, ...own, ...facts.probeProblems];
 }
 
-const idsOf = (all: readonly { readonly id: string }[]): string[] => all.map(({ id }) => id);
-
-function includesAll(all: readonly string[], wanted: readonly string[]): boolean {
-  const known = new Set(all);
-  return wanted.every((each) => known.has(each));
+export function absorbOutages(facts: HealthFacts, problem: Problem, effects: readonly Problem[]): Problem {
+  const outages = effects.filter(about('outage')).map(({ subject }) => subject);
+  const conditions = new Map(outages.flatMap(({ resources, condition }) => resources.map((id) => [id, condition])));
+  const ids = [...facts.assessments.keys()].filter((id) => conditions.has(id));
+  // Only one cause is shown at once. Suspended I/O must not be hidden, because its resources look healthy.
+  const frozen = outages.flatMap(({ cause }) => (cause?.type === 'replica-frozen' ? renderPhrase(cause.reason) : []));
+  const summary = [...new Set(frozen)].reduce(
+    (text, why) => joinSentences([text, why].map(withPeriod)),
+    problem.summary,
+  );
+  const services = problem.services ?? facts.servicesWith(ids);
+  // The headline names the services, but not the resources that only support them.
+  const unnamed = new Set(ids).isSubsetOf(new Set(services)) ? [] : Map.groupBy(ids, (id) => conditions.get(id));
+  const causes = [...(problem.causes ?? []), ...[...unnamed].map(([is, names]) => is && stateSentence(is, names))];
+  // A service that still answers is not down, but nothing recovers it until the problem is solved.
+  const state = worstState([...outages, { state: 'no-redundancy' }]);
+  return { ...problem, state, severity: 'critical', summary, services, causes };
 }
 
 const causeText = (cause: OutageCause, count: number): string =>
@@ -239,112 +213,4 @@ function outageStep(facts: HealthFacts, resource: string, cause: OutageCause | n
         { type: 'recover', node: left },
       )
     : explainStep(resource);
-}
-
-const ABSENCES = ['quorum', 'fencing', 'node', 'standby'] as const;
-
-/** The kinds of problems that can cause a takeover gap. */
-const GAP_CAUSES: Readonly<Partial<Record<GapCause, readonly ProblemDraft['kind'][]>>> = {
-  'nodes-unavailable': ABSENCES,
-  quorum: ['quorum', 'fencing', 'node'],
-  replica: ['data'],
-  'fence-device': ['device'],
-  witness: ['witness'],
-};
-
-function causeOfGap(facts: HealthFacts, problems: readonly ProblemDraft[], gap: RecordedGap) {
-  const { node, cause, resources, failedResource } = gap;
-  if (cause === 'scheduler') {
-    const services = facts.servicesWith(resources);
-    const peers = facts.status.nodes.filter(({ name }) => name !== node);
-    const coversAll = (problem: ProblemDraft): boolean =>
-      includesAll(problem.services ?? [], services) || peers.every(({ name }) => problem.nodes?.includes(name));
-    return problems.find((each) => (each.state === 'maintenance' || each.state === 'no-redundancy') && coversAll(each));
-  }
-  if (hasCode(gap.why, ['self-fencing-pending']))
-    return problems.find(({ code }) => code === ('NYX_CLUSTER_SETTINGS_PENDING' satisfies NyxErrorCode));
-  if (cause === 'fence-device' && hasCode(gap.why, ['no-device-or-watchdog']))
-    return problems.find(
-      ({ code, nodes }) => code === ('NYX_RING_WATCHDOG_FAILED' satisfies NyxErrorCode) && nodes?.includes(node),
-    );
-  if (cause === 'handler')
-    return problems.find(
-      ({ code, nodes }) =>
-        code === ('NYX_CLUSTER_HANDLER_NEEDS_PACEMAKER' satisfies NyxErrorCode) && !nodes?.includes(node),
-    );
-  if (cause === 'failures')
-    return problems.find(
-      ({ kind, nextStep, nodes }) =>
-        kind === 'failure' && nextStep?.action?.resource === failedResource && !nodes?.includes(node),
-    );
-  const kinds = GAP_CAUSES[cause] ?? [];
-  return problems
-    .filter(({ code, nodes }) => code !== UNFIT || !nodes?.includes(node))
-    .find(({ kind, nodes }) => kinds.includes(kind) && (kind !== 'device' || nodes?.includes(node)));
-}
-
-/** Returns the problems together with the takeover gaps. */
-export function withGaps(facts: HealthFacts, problems: readonly ProblemDraft[]): readonly ProblemDraft[] {
-  const caused = Map.groupBy(facts.takeovers.gaps, (gap) => causeOfGap(facts, problems, gap));
-  const defined = new Set(idsOf(facts.services));
-  const describe = ({ node, resources, cause }: RecordedGap): string => {
-    const named = resources.filter((id) => defined.has(id));
-    const names = listed(named.length > 0 ? named : resources);
-    // A retry may still succeed there.
-    if (cause === 'failures') return t`If ${node} fails now, no other node is known to be able to run ${names}.`;
-    return t`If ${node} fails now, no other node takes over ${names}.`;
-  };
-  const extended = problems.map((problem): ProblemDraft => {
-    const gaps = caused.get(problem);
-    if (!gaps) return problem;
-    const services = facts.servicesWith(gaps.flatMap(({ resources }) => resources));
-    const losesQuorum = gaps.length > 1 && gaps.every(({ cause }) => cause === 'quorum');
-    const nodes = listed(gaps.map(({ node }) => node));
-    const risks = losesQuorum ? [t`If one of ${nodes} fails now, the cluster loses quorum.`] : gaps.map(describe);
-    return {
-      ...problem,
-      state: worstState([{ state: problem.state ?? 'degraded' }, { state: 'no-redundancy' }]),
-      services: [...new Set([...(problem.services ?? []), ...services])],
-      causes: [...(problem.causes ?? []), ...risks],
-    };
-  });
-  const own = (caused.get(undefined) ?? []).map(
-    (gap): ProblemDraft => ({
-      kind: 'failover',
-      identity: [gap.why],
-      state: 'no-redundancy',
-      summary: describe(gap),
-      // The scheduler's reasons describe the cluster after the assumed failure, and would be false as current facts.
-      causes: [
-        gap.cause === 'scheduler' ? t`Predicted after that failure: ${renderPhrase(gap.why)}` : renderPhrase(gap.why),
-      ],
-      nextStep: gapStep(gap),
-      ...(gap.cause === 'pinned' && pinAdvice(facts, gap.resources, gap.node)),
-      ...(gap.cause === 'replica' && replicaGapAdvice(facts, gap)),
-      services: facts.servicesWith(gap.resources),
-      nodes: [gap.node],
-    }),
-  );
-  if (facts.status.nodes.length > 1 || own.length > 0) return [...extended, ...own];
-  const summary = t`The cluster has only one node.`;
-  return [...extended, { kind: 'failover', identity: [], state: 'no-redundancy', summary, nextStep: inviteStep() }];
-}
-
-/** Such a gap is a problem of its own only while the volume has no promotion claim. */
-function replicaGapAdvice({ status, replicaStartOf }: HealthFacts, { resources, why }: RecordedGap) {
-  const wait = replicaStartOf(resources);
-  if (wait) return { nextStep: nextStepOf(wait) };
-  const copies = status.replicas.filter(({ resource }) => resources.includes(resource));
-  // The replica of a database has a problem of its own as soon as it runs.
-  if (copies.length === 0 && status.databases.some(({ resource }) => resources.includes(resource))) return {};
-  const { causes = [], nextStep } = redundancyAdvice(copies);
-  return { causes: [renderPhrase(why), ...causes], nextStep };
-}
-
-const inviteStep = (): StepDraft => nextStepOf(t`To add a node, run: [[nyxctl invitation create]]`);
-
-function gapStep({ cause, resources: [resource = ''] }: RecordedGap): StepDraft {
-  if (cause === 'no-other-node') return inviteStep();
-  if (cause !== 'pinned') return explainStep(resource);
-  return nextStepOf(t`To allow another node in the location constraints, run: [[nyxctl config edit]]`);
 }

@@ -2,15 +2,16 @@
 
 import { SCORE_INFINITY, withoutNumber } from '@nyx/config';
 import { BY_CONFIGURATION, type Override, type ResourceStatus } from '@nyx/contract';
-import { nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
+import { nextStepOf } from '@nyx/contract/problems';
 import { joinSentences, listed, quoted, t } from '@nyx/foundation';
 import { describeOutageCause } from '../../reporting/service-events.ts';
 import { redundancyAdvice } from '../replica-status.ts';
 import type { HealthFacts } from './health-facts.ts';
 import { cleanupStep, explainStep } from './outage-problems.ts';
+import type { Problem } from './problem.ts';
 import { stateSentence } from './wording.ts';
 
-export const resourceProblems = (facts: HealthFacts): readonly ProblemDraft[] =>
+export const resourceProblems = (facts: HealthFacts): readonly Problem[] =>
   facts.isCurrent
     ? [
         ...facts.status.overrides.map((override) => OVERRIDE_PROBLEMS[override.kind](facts, override)),
@@ -27,12 +28,13 @@ export function describeRequest({ by, reason, at }: Pick<Override, 'by' | 'reaso
   return reason === '' ? t`Requested by ${by} at ${time}.` : t`Requested by ${by} at ${time}: ${quoted(reason)}`;
 }
 
-const OVERRIDE_PROBLEMS: Record<Override['kind'], (facts: HealthFacts, override: Override) => ProblemDraft> = {
+const OVERRIDE_PROBLEMS: Record<Override['kind'], (facts: HealthFacts, override: Override) => Problem> = {
   stop({ servicesWith, assessments }, override) {
     const resource = override.resource ?? '';
     const services = servicesWith([resource]);
     return {
       kind: 'stop',
+      subject: { type: 'resources', resources: [resource] },
       identity: [resource, override.at],
       state: services.some((id) => assessments.get(id)?.health.is === 'stopped') ? 'stopped' : 'degraded',
       summary: t`${resource} was stopped by ${override.by}.`,
@@ -48,52 +50,46 @@ const OVERRIDE_PROBLEMS: Record<Override['kind'], (facts: HealthFacts, override:
       ? [resource]
       : [...assessments].flatMap(([id, { nodes }]) => (node === null || nodes.includes(node) ? id : []));
     const command = `nyxctl maintenance off ${target ?? ''}`.trim();
-    const action = { type: 'end-maintenance', node, resource } as const;
+    const text = joinSentences([resumptionCaution(), t`To end maintenance mode, run: [[${command}]]`]);
+    const nextStep = nextStepOf(text, { type: 'end-maintenance', node, resource });
     return {
       kind: 'maintenance',
+      subject: { type: 'resources', resources: affected },
       identity: [target, by === BY_CONFIGURATION || at],
       state: 'maintenance',
       summary: target === null ? t`The cluster is in maintenance mode.` : stateSentence('maintenance', [target]),
       causes: [describeRequest(override), t`Monitoring and failover are paused.`],
-      ...(by === BY_CONFIGURATION
-        ? editAdvice('maintenance', resumptionCaution())
-        : {
-            nextStep: nextStepOf(
-              joinSentences([resumptionCaution(), t`To end maintenance mode, run: [[${command}]]`]),
-              action,
-            ),
-          }),
+      ...(by === BY_CONFIGURATION ? editAdvice('maintenance', resumptionCaution()) : { nextStep }),
       services: servicesWith(affected),
       nodes: node === null ? [] : [node],
     };
   },
-  promotion({ servicesWith, status, recoveryAdviceFor, replicaStartOf }, { node, resource, at }) {
+  promotion({ servicesWith, status, recoveryAdviceFor, replicaStartOf }, claim) {
+    const [node, resource] = [claim.node ?? '', claim.resource ?? ''];
     const copies = status.replicas.filter((copy) => copy.resource === resource);
     const isRunning = copies.some((copy) => copy.node === node);
     // `--use-local-data` takes the claim before it forces the disk.
     const isUnforced = copies.some((copy) => copy.node === node && copy.disk === 'Outdated');
     const recovery =
-      recoveryAdviceFor(resource ?? '') ??
-      replicaStartOf([resource ?? '']) ??
-      (isRunning ? null : t`Start the replica on ${node ?? ''}.`);
+      recoveryAdviceFor(resource) ??
+      replicaStartOf([resource]) ??
+      (isRunning ? null : t`Start the replica on ${node}.`);
     return {
       kind: 'data',
-      identity: [resource, at],
+      subject: { type: 'resources', resources: [resource] },
+      identity: [resource, claim.at],
       state: 'no-redundancy',
       summary: isUnforced
-        ? t`Only ${node ?? ''} may be promoted for ${resource ?? ''}, but its disk is outdated.`
-        : t`Only ${node ?? ''} has up-to-date data for ${resource ?? ''}.`,
+        ? t`Only ${node} may be promoted for ${resource}, but its disk is outdated.`
+        : t`Only ${node} has up-to-date data for ${resource}.`,
       ...(recovery ? { nextStep: nextStepOf(recovery) } : redundancyAdvice(copies)),
-      services: servicesWith([resource ?? '']),
-      nodes: [node ?? ''],
+      services: servicesWith([resource]),
+      nodes: [node],
     };
   },
 };
 
-const editAdvice = (
-  setting: string,
-  caution: string | null = null,
-): Pick<ProblemDraft, 'nextStep' | 'needsChange'> => ({
+const editAdvice = (setting: string, caution: string | null = null): Pick<Problem, 'nextStep' | 'needsChange'> => ({
   nextStep: nextStepOf(joinSentences([caution, t`To remove the setting ${setting}, run: [[nyxctl config edit]]`])),
   needsChange: true,
 });
@@ -102,7 +98,7 @@ const resumptionCaution = (): string =>
   t`When Nyx resumes control, pending changes and recoveries can interrupt a service.`;
 
 /** A spare is no problem. A target role is one if it stops other resources too, or leaves no service running. */
-function configuredStopProblems({ assessments, services, servicesWith }: HealthFacts): readonly ProblemDraft[] {
+function configuredStopProblems({ assessments, services, servicesWith }: HealthFacts): readonly Problem[] {
   const isStopped = (id: string): boolean => assessments.get(id)?.health.is === 'stopped';
   const isIdle = services.every(({ id }) => isStopped(id));
   const stops = [...assessments].flatMap(([top, { stopped }]) =>
@@ -116,6 +112,7 @@ function configuredStopProblems({ assessments, services, servicesWith }: HealthF
   return [
     {
       kind: 'stop',
+      subject: { type: 'resources', resources: names },
       identity: [names, origins],
       state: names.some(isStopped) ? 'stopped' : 'degraded',
       summary: stateSentence('stopped', names),
@@ -126,11 +123,12 @@ function configuredStopProblems({ assessments, services, servicesWith }: HealthF
   ];
 }
 
-const unmanagedProblems = ({ assessments, servicesWith }: HealthFacts): readonly ProblemDraft[] =>
+const unmanagedProblems = ({ assessments, servicesWith }: HealthFacts): readonly Problem[] =>
   [...assessments.values()]
     .filter(({ unmanaged }) => unmanaged.length > 0)
     .map(({ unmanaged }) => ({
       kind: 'resource',
+      subject: { type: 'resources', resources: unmanaged },
       identity: unmanaged,
       state: 'no-redundancy',
       summary: t`Nyx does not manage or recover ${listed(unmanaged)}.`,
@@ -139,7 +137,7 @@ const unmanagedProblems = ({ assessments, servicesWith }: HealthFacts): readonly
     }));
 
 /** Reports a primitive that is not in its intended state, although its top-level resource has no outage. */
-function memberProblems(facts: HealthFacts, resource: ResourceStatus): readonly ProblemDraft[] {
+function memberProblems(facts: HealthFacts, resource: ResourceStatus): readonly Problem[] {
   const { id, group, state, why, activeOn } = resource;
   const { status, assessments, servicesWith } = facts;
   const assessment = assessments.get(group ?? id);
@@ -149,20 +147,14 @@ function memberProblems(facts: HealthFacts, resource: ResourceStatus): readonly 
   const isStopped = assessment.stopped.has(id);
   // A failed instance of a clone, and a failure that is ignored, are among the remembered failures.
   if (isStopped ? activeOn.length === 0 : state === 'started' || state === 'failed') return [];
-  const services = servicesWith([id]);
-  const about = {
-    kind: 'resource',
-    identity: [id, state],
-    causes: [why],
-    services,
-    nextStep: explainStep(id),
-  } as const;
-  if (isStopped) {
-    if (state === 'started') return [{ ...about, summary: stateSentence('stopping', [id]) }];
+  const subject = { type: 'resources', resources: [id] } as const;
+  const shared = { kind: 'resource', subject, identity: [id, state], causes: [why] } as const;
+  const about = { ...shared, services: servicesWith([id]), nextStep: explainStep(id) };
+  if (isStopped && state === 'started') return [{ ...about, summary: stateSentence('stopping', [id]) }];
+  if (isStopped)
     return [
       { ...about, severity: 'critical', summary: t`${id} could not be stopped.`, nextStep: cleanupStep(facts, id) },
     ];
-  }
   if (state === 'starting') return [{ ...about, summary: stateSentence('starting', [id]), nextStep: null }];
   if (state === 'unknown') return [{ ...about, summary: stateSentence('unknown', [id]) }];
   return activeOn.length > 0
@@ -170,7 +162,7 @@ function memberProblems(facts: HealthFacts, resource: ResourceStatus): readonly 
     : [{ ...about, summary: t`${id} is not running.`, ...facts.attemptFor(id) }];
 }
 
-function failureProblems(facts: HealthFacts): readonly ProblemDraft[] {
+function failureProblems(facts: HealthFacts): readonly Problem[] {
   const { status, failures, assessments, servicesWith } = facts;
   const inOutages = new Set(
     [...assessments.values()].map(({ health, fault }) => {
@@ -180,7 +172,7 @@ function failureProblems(facts: HealthFacts): readonly ProblemDraft[] {
   );
   const latest = new Map(failures.map((failure) => [`${withoutNumber(failure.resource)} ${failure.node}`, failure]));
   return status.resources.flatMap(({ id, failCounts, state, node: current, instances }) =>
-    status.nodes.flatMap(({ name: node }): readonly ProblemDraft[] => {
+    status.nodes.flatMap(({ name: node }): readonly Problem[] => {
       const failure = latest.get(`${id} ${node}`);
       if (!failure || inOutages.has(id)) return [];
       const count = failCounts[node] ?? 1;
@@ -188,6 +180,7 @@ function failureProblems(facts: HealthFacts): readonly ProblemDraft[] {
       return [
         {
           kind: 'failure',
+          subject: { type: 'resources', resources: [id] },
           identity: [id, count, failure.at],
           failure,
           summary: isCounted ? t`${id} has failed ${count} times on ${node}.` : t`${id} has failed on ${node}.`,

@@ -2,18 +2,19 @@
 
 import type { ServiceDefinition } from '@nyx/config';
 import type { HealthProblem, HealthState, ResourceStatus, ServiceStatus, StatusView } from '@nyx/contract';
-import { completeProblem, type ProblemDraft, rankProblems, worstSeverity, worstState } from '@nyx/contract/problems';
+import { completeProblem, nextStepOf, rankProblems, worstSeverity, worstState } from '@nyx/contract/problems';
 import { joinSentences, listed, t } from '@nyx/foundation';
 import type { ResourceAssessment } from '../../health/services.ts';
-import { banProblems } from './ban-problems.ts';
-import { clusterProblems } from './cluster-problems.ts';
+import { rootProblems } from './causes.ts';
+import { clusterProblems, warningProblems } from './cluster-problems.ts';
+import { banProblems, gapProblems } from './gap-problems.ts';
 import { headlineOf, takeoverSentence } from './headline.ts';
 import type { HealthFacts } from './health-facts.ts';
-import { whileObserving } from './observing-problems.ts';
-import { outageCondition, withGaps, withOutages } from './outage-problems.ts';
+import { withNextSteps } from './next-steps.ts';
+import { outageCondition, outageProblems } from './outage-problems.ts';
+import { type Problem, withCode } from './problem.ts';
 import { resourceProblems } from './resource-problems.ts';
-import { withMissingSecrets, withRefusedSecrets } from './secret-problems.ts';
-import { withStepConditions } from './step-conditions.ts';
+import { missingSecretProblems } from './secret-problems.ts';
 
 /** Returns the status of `facts` with its verdict and services. It does not run the scheduler. */
 export function withVerdict(facts: HealthFacts): StatusView {
@@ -37,11 +38,16 @@ export function withVerdict(facts: HealthFacts): StatusView {
 
 function problemsOf(facts: HealthFacts): readonly HealthProblem[] {
   const { status, assessments } = facts;
-  const found = withGaps(facts, withOutages(facts, [...clusterProblems(facts), ...resourceProblems(facts)]));
-  const all = [...withMissingSecrets(facts, withRefusedSecrets(facts, found)), ...banProblems(facts)];
-  // A node without a manager is the reason why services cannot be checked, and the headline names them.
-  const isExplained = all.some(({ kind, severity }) => kind === 'node' && severity === 'unknown');
-  const drafts = all.filter(({ kind, severity }) => !(isExplained && kind === 'outage' && severity === 'unknown'));
+  const warned = warningProblems(facts);
+  const roots = rootProblems(facts, [
+    ...clusterProblems(facts, warned),
+    ...resourceProblems(facts),
+    ...outageProblems(facts),
+    ...facts.probeProblems,
+    ...gapProblems(facts),
+    ...missingSecretProblems(warned),
+    ...banProblems(facts),
+  ]);
   const nodes = status.nodes.map(({ name }) => name);
   const names = new Set([
     ...assessments.keys(),
@@ -49,46 +55,42 @@ function problemsOf(facts: HealthFacts): readonly HealthProblem[] {
     ...[...status.resources, ...status.fencing.devices].map(({ id }) => id),
   ]);
   const acknowledged = new Map(facts.acknowledgments.map((each) => [each.id, each]));
-  return [...whileObserving(facts, withStepConditions(facts, drafts)), ...progressProblems(facts, drafts)].map(
-    (draft) => {
-      const problem = completeProblem(draft, { names, nodes, seenBy: status.seenBy });
-      const found = problem.acknowledgeable && acknowledged.get(problem.id);
-      if (!found) return problem;
-      return { ...problem, acknowledgment: { by: found.by, reason: found.reason, at: found.at } };
-    },
-  );
+  // The hosts withdraw the critical form of this problem a moment after the handover, when it would already cause an alert.
+  const isOutdated = (problem: Problem): boolean =>
+    !status.observing && withCode('NYX_CLUSTER_HANDOVER_UNFINISHED')(problem) && problem.severity === 'critical';
+  const advised = withNextSteps(facts, roots).filter((problem) => !isOutdated(problem));
+  return [...advised, ...observingProblems(facts), ...progressProblems(facts, roots)].map((draft) => {
+    const problem = completeProblem(draft, { names, nodes, seenBy: status.seenBy });
+    const found = problem.acknowledgeable && acknowledged.get(problem.id);
+    return found ? { ...problem, acknowledgment: { by: found.by, reason: found.reason, at: found.at } } : problem;
+  });
+}
+
+const OF_CLUSTER = { subject: { type: 'cluster' }, identity: [], nextStep: null } as const;
+
+function observingProblems({ status, services }: HealthFacts): readonly Problem[] {
+  if (!status.observing) return [];
+  const problem = { ...OF_CLUSTER, kind: 'maintenance', identity: ['observing'], state: 'maintenance' } as const;
+  const summary = t`Nyx only observes the resources of Pacemaker`;
+  const nextStep = nextStepOf(t`To hand the resources over to Nyx, run: [[nyxctl adopt]]`);
+  return [{ ...problem, summary, nextStep, services: services.map(({ id }) => id) }];
 }
 
 /** Reports work in progress, unless a more specific problem accounts for it. */
-function progressProblems(
-  { status, assessments, probingAfter }: HealthFacts,
-  others: readonly ProblemDraft[],
-): readonly ProblemDraft[] {
-  const isExplained = others.some(
-    ({ state, severity }) => state === 'down' || state === 'unknown' || severity === 'critical',
-  );
-  if (probingAfter === 'maintenance-off' && !isExplained) {
+function progressProblems({ status, assessments, probingAfter }: HealthFacts, others: readonly Problem[]): Problem[] {
+  if (others.some(({ state, severity }) => state === 'down' || state === 'unknown' || severity === 'critical'))
+    return [];
+  if (probingAfter === 'maintenance-off') {
     const causes = [t`Nyx is probing the resources, which were not monitored.`];
-    return [
-      {
-        kind: 'busy',
-        identity: [],
-        state: 'maintenance',
-        summary: t`Maintenance mode is ending.`,
-        causes,
-        nextStep: null,
-      },
-    ];
+    return [{ ...OF_CLUSTER, kind: 'busy', state: 'maintenance', summary: t`Maintenance mode is ending.`, causes }];
   }
   // The problems of members are listed only in a settled cluster, so a member that is missing needs this one meanwhile.
   const isIntact = ({ id, group, state }: ResourceStatus): boolean =>
     state === (assessments.get(group ?? id)?.stopped.has(id) ? 'stopped' : 'started');
   const isRoutine = probingAfter === 'cleanup' && status.resources.every(isIntact);
-  if (!status.settled && !isExplained && !isRoutine)
-    return [{ kind: 'busy', identity: [], summary: t`Changes are in progress.`, nextStep: null }];
-  if (status.witness?.state !== 'changing' || isExplained) return [];
-  const causes = [status.witness.reason];
-  return [{ kind: 'witness', identity: [], summary: t`The witness is not ready.`, causes, nextStep: null }];
+  if (!status.settled && !isRoutine) return [{ ...OF_CLUSTER, kind: 'busy', summary: t`Changes are in progress.` }];
+  if (status.witness?.state !== 'changing') return [];
+  return [{ ...OF_CLUSTER, kind: 'witness', summary: t`The witness is not ready.`, causes: [status.witness.reason] }];
 }
 
 /** The state of a service before its problems are considered. */

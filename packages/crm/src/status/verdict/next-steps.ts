@@ -1,74 +1,74 @@
-/** Adapts each next step to the rest of the cluster: whether it would be accepted now, and what it can interrupt. */
+/** Completes each remedy to a next step: whether it would be accepted now, and what it can interrupt. */
 
 import { type ClusterConfiguration, placedPrimitives, SCORE_INFINITY } from '@nyx/config';
-import { nextStepOf, type ProblemDraft } from '@nyx/contract/problems';
-import { joinSentences, listed, memoized, type NyxErrorCode, t, withPeriod } from '@nyx/foundation';
-import { isBanProblem } from './ban-problems.ts';
-import { withDatabaseStep } from './database-steps.ts';
+import { nextStepOf, type StepDraft } from '@nyx/contract/problems';
+import { joinSentences, listed, memoized, t, withPeriod } from '@nyx/foundation';
+import { observerRemedy } from '../../reporting/denials.ts';
 import type { HealthFacts } from './health-facts.ts';
-import { withPrimaryFirst } from './stale-replica-steps.ts';
+import { about, isAbsence, isOn, isUnfit, ofKind, type Problem, withCode } from './problem.ts';
+import { remedyOf } from './remedies.ts';
+import { isMissingSecret } from './secret-problems.ts';
 import { solveFirst } from './wording.ts';
 
 /** Showing details solves nothing, so such a step also names a problem of these kinds, which has a real step. */
-const LIMITS_PLACEMENT: readonly ProblemDraft['kind'][] = ['node', 'standby', 'maintenance', 'resource'];
+const limitsPlacement = ofKind('node', 'standby', 'maintenance', 'resource');
+const isOfResources = ofKind('outage', 'probe', 'resource', 'stop', 'failure');
+const isBanned = withCode('NYX_CLUSTER_RESOURCE_BANNED');
+const excludesNode = (problem: Problem) => isBanned(problem) || withCode('NYX_CLUSTER_STANDBY_ON_FAIL')(problem);
 
-export const withStepConditions = (facts: HealthFacts, drafts: readonly ProblemDraft[]): readonly ProblemDraft[] => {
-  const problems = drafts.map((draft) => withPrimaryFirst(facts, withDatabaseStep(facts, draft)));
+export function withNextSteps(facts: HealthFacts, roots: readonly Problem[]): readonly Problem[] {
+  const problems = roots.map((problem) => ({ ...problem, ...remedyOf(facts, problem) }));
   const blockerOf = blockersIn(facts, problems);
   const caution = returnCaution(facts);
-  const bans = problems.filter(isBanProblem);
+  const bans = problems.filter(about('ban'));
   const limit =
-    problems.find(
-      ({ kind, nextStep }) => LIMITS_PLACEMENT.includes(kind) && nextStep && nextStep.action?.type !== 'explain',
-    ) ?? problems.find(excludesNode);
-  return problems.map((problem) => {
-    const { nextStep } = problem;
-    if (!nextStep) return problem;
+    problems.find((each) => limitsPlacement(each) && each.nextStep && each.nextStep.action?.type !== 'explain') ??
+    problems.find(excludesNode);
+  const stepOf = (problem: Problem, { text: remedy, action }: StepDraft): StepDraft => {
     const suspect = bans.find(({ services }) => services?.some((id) => problem.services?.includes(id))) ?? limit;
-    if (nextStep.action?.type === 'explain' && suspect) {
+    if (action?.type === 'explain' && suspect) {
       const hint = t`The cause may be another problem: ${withPeriod(suspect.summary)}`;
-      return { ...problem, nextStep: { ...nextStep, text: joinSentences([hint, nextStep.text]) } };
+      return nextStepOf(joinSentences([hint, remedy]), action);
     }
     // The rest of the step, which starts the missing nodes, needs no disk.
-    if (problem.kind === 'quorum' && nextStep.action?.type === 'recover' && !facts.canStoreRecovery) {
+    if (problem.kind === 'quorum' && action?.type === 'recover' && !facts.canStoreRecovery) {
       const caveat = t`No reachable node can write to its disk, so a recovery reports an error, and lasts only until Nyx restarts.`;
-      return { ...problem, nextStep: nextStepOf(joinSentences([caveat, nextStep.text])) };
+      return nextStepOf(joinSentences([caveat, remedy]));
     }
-    const resumption = resumptionCaution(facts, problem);
-    const text = joinSentences([resumption ?? (restoresNode(problem) ? caution : null), nextStep.text]);
+    const text = joinSentences([resumptionCaution(facts, problem) ?? (restoresNode(problem) ? caution : null), remedy]);
     const blocker = blockerOf(problem);
-    if (blocker) return { ...problem, nextStep: nextStepOf(joinSentences([solveFirst(blocker), text])) };
-    const fencing = hasCode(problem, 'NYX_CLUSTER_NODE_UNFIT') ? fencingStep(facts, problem, problems) : null;
-    return {
-      ...problem,
-      nextStep: nextStepOf(joinSentences([text, fencing?.text ?? null]), (fencing ?? nextStep).action),
-    };
+    if (blocker) return nextStepOf(joinSentences([solveFirst(blocker), text]));
+    const fencing = isUnfit(problem) ? fencingStep(facts, problem, problems) : null;
+    return nextStepOf(joinSentences([text, fencing?.text ?? null]), fencing?.action ?? action);
+  };
+  return problems.map((problem) => {
+    // While Pacemaker manages the cluster, the usual advice would be useless or harmful.
+    if (facts.status.observing && isOfResources(problem))
+      return { ...problem, nextStep: nextStepOf(t`Check the resources in Pacemaker: crm_mon -1`) };
+    if (facts.status.observing && isAbsence(problem))
+      return { ...problem, details: [], nextStep: nextStepOf(observerRemedy()) };
+    return { ...problem, nextStep: problem.nextStep && stepOf(problem, problem.nextStep) };
   });
-};
-
-const hasCode = (problem: ProblemDraft, code: NyxErrorCode): boolean => problem.code === code;
-
-const excludesNode = (problem: ProblemDraft): boolean =>
-  hasCode(problem, 'NYX_CLUSTER_RESOURCE_BANNED') || hasCode(problem, 'NYX_CLUSTER_STANDBY_ON_FAIL');
+}
 
 /** Returns a function that gives the problem because of which a step would be refused, or unsafe. */
-function blockersIn(facts: HealthFacts, problems: readonly ProblemDraft[]) {
+function blockersIn(facts: HealthFacts, problems: readonly Problem[]) {
   const { isPermitted, hasDiskError, conditionOf } = facts;
-  const unwritable = problems.find((each) => hasCode(each, 'NYX_CLUSTER_NODE_UNFIT') && each.nodes?.some(hasDiskError));
+  const isLost = (node: string): boolean => conditionOf(node) === 'lost';
+  const unwritable = problems.find((each) => isUnfit(each) && each.nodes?.some(hasDiskError));
   const unstored = facts.canStoreCommands ? undefined : unwritable;
-  const unrecorded = problems.find((each) => hasCode(each, 'NYX_CLUSTER_WITNESS_NOT_RECORDED'));
+  const unrecorded = problems.find(withCode('NYX_CLUSTER_WITNESS_NOT_RECORDED'));
   const uncleared = problems.find(({ nextStep }) => nextStep?.action?.type === 'cleanup' && nextStep.action.resource);
-  const ban = problems.find((each) => hasCode(each, 'NYX_CLUSTER_RESOURCE_BANNED'));
+  const ban = problems.find(isBanned);
   const missingVote = facts.canConfigure ? undefined : problems.find(({ kind, code }) => kind === 'node' && !code);
   const absence = isPermitted('commit')
     ? undefined
-    : problems.find(
-        ({ kind, nodes }) =>
-          kind === 'quorum' ||
-          kind === 'fencing' ||
-          (kind === 'node' && nodes?.some((name) => conditionOf(name) === 'lost')),
-      );
-  return ({ kind, code, nextStep, needsChange }: ProblemDraft): ProblemDraft | undefined => {
+    : problems.filter(isAbsence).find(({ kind, nodes }) => kind !== 'node' || nodes?.some(isLost));
+  const exposed = problems.filter(withCode('NYX_HOST_DIRECTORY_WRITABLE'));
+  return (problem: Problem): Problem | undefined => {
+    const { kind, code, nextStep, needsChange } = problem;
+    // Another user could take the new value away again, or has linked the directory to where none can be stored.
+    if (isMissingSecret(problem)) return exposed.find(({ nodes }) => nodes?.some((node) => isOn(problem, node)));
     // The absent node could win at the witness with outdated data.
     if (kind === 'node' && code === undefined) return facts.isRecovered ? unrecorded : undefined;
     const { type, node, resource } = nextStep?.action ?? {};
@@ -86,10 +86,10 @@ function blockersIn(facts: HealthFacts, problems: readonly ProblemDraft[]) {
 }
 
 /** Whether the step lets a node run services again. */
-const restoresNode = (problem: ProblemDraft): boolean =>
+const restoresNode = (problem: Problem): boolean =>
   ['node', 'standby', 'failure', 'data'].includes(problem.kind) || excludesNode(problem);
 
-function resumptionCaution(facts: HealthFacts, problem: ProblemDraft): string | null {
+function resumptionCaution(facts: HealthFacts, problem: Problem): string | null {
   if (unblocksResources(facts, problem))
     return t`The repair lets pending recoveries proceed, which can interrupt a service.`;
   return resumesRecovery(facts, problem)
@@ -101,15 +101,15 @@ function resumptionCaution(facts: HealthFacts, problem: ProblemDraft): string | 
  * A node that cannot launch agents catches up on the stops that it has missed once it is repaired. Without fencing, its
  * probes can also find a second copy.
  */
-const unblocksResources = ({ status, configuration, hasLaunchError }: HealthFacts, problem: ProblemDraft): boolean =>
-  hasCode(problem, 'NYX_CLUSTER_NODE_UNFIT') &&
+const unblocksResources = ({ status, configuration, hasLaunchError }: HealthFacts, problem: Problem): boolean =>
+  isUnfit(problem) &&
   ((configuration?.fencing.enabled === false && problem.nodes?.some(hasLaunchError) === true) ||
     status.resources.some(
       ({ state, activeOn }) => state === 'blocked' && activeOn.some((node) => problem.nodes?.includes(node)),
     ));
 
 /** The cleanup of a failed stop, or of a service that still answers, lets the waiting stops proceed. */
-function resumesRecovery({ status, isFailed }: HealthFacts, { kind, state, code, nextStep }: ProblemDraft): boolean {
+function resumesRecovery({ status, isFailed }: HealthFacts, { kind, state, code, nextStep }: Problem): boolean {
   const { type, resource } = nextStep?.action ?? {};
   // A problem with a code states its own risk.
   if (type !== 'cleanup' || !resource || code !== undefined) return false;
@@ -150,7 +150,7 @@ const mayMoveBack = memoized((configuration: ClusterConfiguration): boolean => {
 });
 
 /** An unfit node refuses standby, so only fencing frees it for a repair. Returns `null` unless all that it runs is taken over. */
-function fencingStep(facts: HealthFacts, unfit: ProblemDraft, problems: readonly ProblemDraft[]) {
+function fencingStep(facts: HealthFacts, unfit: Problem, problems: readonly Problem[]) {
   const { status, assessments, takeovers, canFence, servicesWith } = facts;
   const [node = ''] = unfit.nodes ?? [];
   const isSteady = problems.every(({ kind, state = 'degraded' }) => state === 'degraded' && kind !== 'device');
