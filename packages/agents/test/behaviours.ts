@@ -585,6 +585,88 @@ const LAZY_ROWS: readonly Behaviour[] = ['$DISK.link', '-L $LABEL'].map((device)
   }),
 );
 
+/**
+ * Starts a job on the disk ten times a second, from a program that does not use the disk itself. The jobs ignore SIGTERM, and
+ * never end. `$FIXTURE/target/work` does not exist once the disk is unmounted.
+ */
+const dispatcher = (directory = '$FIXTURE/target/work'): Step =>
+  sh(`mkdir -p ${directory}; rm -f $FIXTURE/ready
+    "$NODE" -e "setInterval(() => child_process.spawn('sh', ['-c', 'trap : TERM; cd ${directory} && : >$FIXTURE/ready && exec env --ignore-signal=TERM sleep 601']), 100)" >/dev/null 2>&1 &
+    until [ -e $FIXTURE/ready ]; do sleep 0.02; done`);
+const END_DISPATCHER = sh('pkill -f "^$NODE -e"; true');
+/** Saves a file by its absolute path a second after SIGTERM. */
+const SAVES_LATE = sh(`rm -f $FIXTURE/target/saved $FIXTURE/target/begun
+  (cd $FIXTURE/target; exec "$NODE" -e "process.on('SIGTERM', () => setTimeout(() => { fs.writeFileSync('$FIXTURE/target/saved', ''); process.exit(); }, 1000)); fs.writeFileSync('begun', ''); setInterval(Date, 1e6)") >/dev/null 2>&1 &
+  until [ -e $FIXTURE/target/begun ]; do sleep 0.02; done`);
+const SHORT_STOP: Step = { action: 'stop', timeoutMs: 12_000 };
+const busyDisk = (title: string, rest: Omit<Behaviour, 'title' | 'agent' | 'look'>): Behaviour =>
+  mount(title, { handsOver: true, isBuiltInOnly: true, ...rest });
+
+const BUSY_DISK_ROWS: readonly Behaviour[] = [
+  mount('a program keeps starting jobs on the disk, and a present user saves its file', {
+    parameters: DISK,
+    steps: [
+      'start',
+      SAVES_LATE,
+      dispatcher(),
+      'stop',
+      'monitor',
+      END_DISPATCHER,
+      'start',
+      sh('[ -e $FIXTURE/target/saved ]'),
+      'stop',
+    ],
+    exitCodes: [0, 0, 7, 0, 0],
+    handsOver: true,
+  }),
+  busyDisk('a program keeps starting jobs on the disk, and the stop is not fast', {
+    parameters: { ...DISK, fast_stop: 'no', force_unmount: 'safe' },
+    steps: ['start', dispatcher(), { action: 'stop', timeoutMs: 40_000 }, 'monitor'],
+    exitCodes: [0, 0, 7],
+  }),
+  busyDisk('a program keeps starting jobs on a bind mount of the disk', {
+    parameters: DISK,
+    steps: ['start', BIND_ELSEWHERE, dispatcher('$FIXTURE/source/work'), 'stop', 'monitor'],
+    exitCodes: [0, 0, 7],
+  }),
+  busyDisk('the kernel holds the detached disk, and a new manager finishes the stop', {
+    parameters: DISK,
+    steps: [
+      'start',
+      sh('truncate --size 64K $FIXTURE/target/image; losetup --find --show $FIXTURE/target/image >$FIXTURE/loop'),
+      dispatcher(),
+      SHORT_STOP,
+      'restart the manager',
+      'monitor',
+      END_DISPATCHER,
+      sh('losetup --detach $(cat $FIXTURE/loop)'),
+      'stop',
+      'start',
+      'monitor',
+      'stop',
+    ],
+    exitCodes: [0, 1, 1, 0, 0, 0, 0],
+  }),
+  ...(
+    [
+      ['its users must not be killed', { ...DISK, force_unmount: 'false' }, []],
+      ['it has no device', MEMORY, []],
+      ['another resource shares it', DISK, [{ action: 'start', otherResource: SECOND }]],
+      [
+        'they use a mount below it',
+        DISK,
+        [sh('mkdir -p $FIXTURE/target/work; mount -t tmpfs below $FIXTURE/target/work')],
+      ],
+    ] as const
+  ).map(([because, parameters, steps]) =>
+    busyDisk(`a file system with new jobs stays mounted if ${because}`, {
+      parameters: { force_unmount: 'safe', ...parameters },
+      steps: ['start', ...steps, dispatcher(), { action: 'stop', timeoutMs: 4000 }, sh('mountpoint $FIXTURE/target')],
+      exitCodes: steps.some((step) => typeof step === 'object' && 'action' in step) ? [0, 0, 1] : [0, 1],
+    }),
+  ),
+];
+
 const HIDDEN_DISK_ROWS: readonly Behaviour[] = [
   {
     // On a busy machine the script may time out before it unmounts, so the mount tables are not compared.
@@ -771,6 +853,7 @@ export const BEHAVIOURS: Readonly<Record<string, { readonly rows: readonly Behav
   mounts: { rows: MOUNT_ROWS },
   'web servers': { rows: SERVER_ROWS },
   disks: { rows: DISK_ROWS, needs: LOOP_CONTROL },
+  'busy disks': { rows: BUSY_DISK_ROWS, needs: LOOP_CONTROL },
   'lazily unmounted disks': { rows: LAZY_ROWS, needs: LOOP_CONTROL },
   'disks in other namespaces': { rows: HIDDEN_DISK_ROWS, needs: LOOP_CONTROL },
   'stalled disks': { rows: STALLED_DISK_ROWS, needs: LOOP_CONTROL },

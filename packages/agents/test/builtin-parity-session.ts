@@ -112,7 +112,7 @@ async function execute(
 }
 
 /** Removes the processes, interfaces and mounts of a scenario. */
-const CLEAN_UP = `while pkill -f "^(sleep 60|$NODE -e)"; do sleep 0.02; done
+const CLEAN_UP = `while pkill -KILL -f "^(sleep 60|$NODE -e)"; do sleep 0.02; done
   for each in service0 other0; do ip link delete $each; done
   for each in $(cut -d' ' -f5 /proc/self/mountinfo | grep "^$FIXTURE/" | tac); do umount --lazy --no-canonicalize $each; done; true`;
 

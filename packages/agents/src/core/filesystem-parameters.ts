@@ -27,6 +27,10 @@ export function exclusiveDeviceOf({ device = '', fstype = '', options = '' }: Pa
   return device.startsWith('/') ? device : null;
 }
 
+/** Whether `force_unmount` lets a stop signal the processes that use the file system. */
+export const maySignalUsers = ({ force_unmount = '' }: Parameters): boolean =>
+  /^(?:|true|yes|1|on|safe)$/i.test(force_unmount);
+
 /** Twice the length of a stop with `fast_stop`. With a shorter timeout, the script sends SIGKILL soon enough. */
 const FAST_STOP_FROM_MS = 12_000;
 

@@ -14,6 +14,11 @@ import type { Mount } from './mount-table.ts';
 
 const FORMAT = 1;
 
+interface RecordedMount extends Mount {
+  /** Set once a stop detaches the mount: the `st_dev` of its files, which differs from `fileSystem` on btrfs. */
+  readonly detachedDevice?: number;
+}
+
 function textOf(path: string): string {
   try {
     return readFileSync(path, 'utf8');
@@ -39,7 +44,7 @@ function parse(text: string): readonly (readonly [string, Mount])[] {
  */
 export class MountedDevices {
   readonly #path: string;
-  readonly #mounts: Map<string, Mount>;
+  readonly #mounts: Map<string, RecordedMount>;
   /** The file is from a later release, so the mounts are kept only in memory. */
   readonly #isFileNewer: boolean;
   /**
@@ -56,11 +61,11 @@ export class MountedDevices {
   }
 
   /** Returns the resource's last recorded mount. */
-  of(directory: string): Mount | undefined {
+  of(directory: string): RecordedMount | undefined {
     return this.#mounts.get(directory);
   }
 
-  remember(directory: string, mount: Mount): void {
+  remember(directory: string, mount: RecordedMount): void {
     if (JSON.stringify(this.of(directory)) === JSON.stringify(mount)) return;
     this.#mounts.set(directory, mount);
     this.#store();

@@ -1,4 +1,4 @@
-/** Finds the processes that keep a file system in use, so that the error of a failed unmount can name them. See proc(5). */
+/** Finds the processes that keep a file system in use, so that a stop can kill them, or name them in its error. See proc(5). */
 import { listed, t } from '@nyx/foundation';
 import { readKernelFile } from '../host/kernel-files.ts';
 import type { AgentProcessContext } from './agent-process.ts';
@@ -22,6 +22,27 @@ const BY_DEVICE = `cd /proc
 grep -l "^[0-9]* [0-9]* $1 " [0-9]*/mountinfo | grep . ||
   echo [0-9]*/cwd [0-9]*/root [0-9]*/exe [0-9]*/fd/* | xargs stat -L --cached=always -c '%n %Hd:%Ld' | grep " $1$"`;
 
+/** Prints the links to the files with the device number `$1`, and the memory maps that have the file system `$2`. */
+const USERS = `cd /proc
+echo [0-9]*/cwd [0-9]*/root [0-9]*/exe [0-9]*/fd/* | xargs stat -L --cached=always -c '%n %d' | grep " $1$"
+echo [0-9]*/maps | xargs grep -l "^[^ ]* [^ ]* [^ ]* $2 "`;
+
+const pidsIn = (paths: string): readonly number[] =>
+  [...new Set(paths.match(/^\d+/gm))].map(Number).toSorted((left, right) => left - right);
+
+/** Returns the processes that use a file system without a mount point, or none if the search fails. Never rejects. */
+export async function usersOfDetached(
+  fileSystem: string,
+  device: number,
+  commands: HostCommands,
+): Promise<readonly number[]> {
+  const inMaps = fileSystem.replace(/\d+/g, (number) => Number(number).toString(16).padStart(2, '0'));
+  const { stdout } = await commands
+    .call('/bin/sh', '-c', USERS, 'sh', String(device), inMaps)
+    .catch(() => ({ stdout: '' }));
+  return pidsIn(stdout);
+}
+
 /** A mount of the manager's namespace, or else the `MAJOR:MINOR` of a file system that has none. */
 export type HeldMount = { readonly mountPoint: string } | { readonly fileSystem: string };
 
@@ -37,7 +58,6 @@ export async function describeHolders(held: HeldMount, surroundings: AgentProces
     'mountPoint' in held ? [BY_PATH, held.mountPoint.replace(/[\\*?[]/g, '\\$&')] : [BY_DEVICE, held.fileSystem];
   const commands = new HostCommands({ timeoutMs: SEARCH_MS }, surroundings);
   const { stdout } = await commands.call('/bin/sh', '-c', script, 'sh', argument).catch(() => ({ stdout: '' }));
-  const pids = [...new Set(stdout.match(/^\d+/gm))].map(Number).toSorted((left, right) => left - right);
-  const holders = pids.flatMap(describeProcess);
+  const holders = pidsIn(stdout).flatMap(describeProcess);
   return holders.length === 0 ? null : t`the mount is held by ${listed(holders)}`;
 }

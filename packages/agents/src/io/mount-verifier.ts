@@ -18,8 +18,15 @@ import { busyDevice, deviceNumberOf } from '../host/host-files.ts';
 import { listKernelDirectory, readKernelLink } from '../host/kernel-files.ts';
 import { type Mount, mountPointOf, mounts } from '../host/mount-table.ts';
 import type { MountedDevices } from '../host/mounted-devices.ts';
-import { type OperationRun, type ResourceAgentClass, type RunOutcome, secretValues } from './agent-class.ts';
+import {
+  type OperationRun,
+  type ResourceAgentClass,
+  type RunOutcome,
+  secretValues,
+  withoutRun,
+} from './agent-class.ts';
 import type { AgentProcessContext } from './agent-process.ts';
+import { BusyMounts } from './busy-mounts.ts';
 import { describeHolders, type HeldMount } from './mount-holders.ts';
 import { inSteps, type OperationSteps } from './operation-steps.ts';
 
@@ -28,6 +35,8 @@ import { inSteps, type OperationSteps } from './operation-steps.ts';
  * the release.
  */
 const RELEASE_MS = 1000;
+/** Each search for the users of a detached file system reads all of `/proc`. */
+const KILL_PAUSE_MS = 200;
 
 /** The script's exit reason says only that the mount has failed. `mount`, or a helper such as `mount.nfs`, has said why. */
 function withMountError(request: OperationRequest, outcome: RunOutcome): RunOutcome {
@@ -168,7 +177,7 @@ export class MountVerifier implements ResourceAgentClass {
     const mountPoint = await mountPointIn(request);
     await this.#remember(request, mountPoint);
     await this.#unmountInsideBindMounts(request, mountPoint, steps);
-    const outcome = await steps.run(this.#agent);
+    const outcome = await this.#unmount(request, parameters, steps);
     if (outcome.exitCode !== OCF_EXIT.success) return outcome;
     // Never run a stop for "/": it would kill every process on the host.
     const tried = new Set(['/']);
@@ -184,15 +193,35 @@ export class MountVerifier implements ResourceAgentClass {
         tried.add(directory);
         // Version 4.16 skips its own mount point if the device was renamed or another mount is on top.
         const isSkipped = directory === mountPoint && this.#devices.of(directoryOf(parameters)) !== undefined;
-        const further = await steps.run(
-          this.#agent,
+        const further = await this.#unmount(
+          request,
           isSkipped ? asBindMount(request, directory) : { ...parameters, directory },
+          steps,
         );
         if (further.status === 'not-launched') return further;
       } else if (!(await steps.pause())) return failed(outcome, remains);
     }
     this.#devices.forget(directoryOf(parameters));
     return outcome;
+  }
+
+  /** Runs the agent's stop with `parameters`. If the file system has to be detached, kills its users until the device is free. */
+  async #unmount(
+    request: OperationRequest,
+    parameters: OperationRequest['parameters'],
+    steps: OperationSteps,
+  ): Promise<RunOutcome> {
+    const busy = new BusyMounts(request, steps, this.#devices, this.#surroundings);
+    const attempt = busy.isDetached ? withoutRun('done', '') : await busy.unmount(this.#agent, parameters);
+    if (!busy.isDetached) return attempt;
+    for (;;) {
+      const remains = await this.#remainsOnDevice(request, steps);
+      // The agent runs last. It takes a detached file system for stopped, and the next manager would inherit that result.
+      if (remains === null || remains.mountPoints.length > 0)
+        return { ...attempt, ...(await steps.run(this.#agent, parameters)) };
+      await busy.killUsers();
+      if (!(await steps.pause(KILL_PAUSE_MS))) return failed({ ...attempt, status: 'done' }, remains);
+    }
   }
 
   /** Adds the processes that hold the mount to the reason of a failed stop. Fencing is about to destroy that evidence. */
