@@ -6,6 +6,7 @@
  * as lost, and fence it before they take over.
  */
 
+import { exclusiveRole, primitiveOf } from '@nyx/config';
 import { listed, t } from '@nyx/foundation';
 import type { Effects, Input, InputOf } from '../effects.ts';
 import type { ConsequenceOf } from '../replicated/apply/context.ts';
@@ -25,6 +26,7 @@ import {
   mayRunSomething,
   operationsOnOnlineNodes,
 } from '../replicated/state/instance-queries.ts';
+import { unmanagedBy } from '../replicated/state/overrides.ts';
 import type { Refusal } from '../reporting/refusals.ts';
 import type { DiskHandler } from './disk-handler.ts';
 import type { LocalRole } from './local-role.ts';
@@ -223,8 +225,26 @@ export class Shutdown {
     if (this.#uncleanReason !== null) return;
     // The DC does not wait for a resource that has become unmanaged since its stop failed.
     if (failedStopsOn(replica.state, self).length > 0) return this.#giveUp(this.#obstacle(), effects);
+    const exposed = this.#leftToWatchdog();
+    if (exposed.length > 0) return this.#giveUp(t`${listed(exposed)} could not be stopped`, effects);
     this.#releasedIn = replica.epoch;
     witness.handOver(effects);
+  }
+
+  /**
+   * Returns the resources that stay up for an unmanaged one, while a majority elsewhere may take them over once it counts this node
+   * as reset. A graceful exit would disarm the watchdog on which that majority relies.
+   */
+  #leftToWatchdog(): readonly string[] {
+    const { self, replica } = this.#parts;
+    const { state, configuration, partitionRole } = replica;
+    if (!configuration?.watchdog?.selfFencing || partitionRole !== 'non-primary') return [];
+    return mayRunOn(state, self).filter((resource) => {
+      const placed = primitiveOf(configuration, resource);
+      return (
+        placed && exclusiveRole(configuration, resource) && unmanagedBy(state, configuration, placed, null) === null
+      );
+    });
   }
 
   #giveUp(reason: string, effects: Effects): void {

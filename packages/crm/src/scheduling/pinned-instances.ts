@@ -5,7 +5,14 @@
  * standby would then demote DRBD under a mounted file system. That fails, and a failed stop gets the node fenced.
  */
 
-import { nameInState, type PlacedPrimitive, placedPrimitives, primitiveOf, stoppingBefore } from '@nyx/config';
+import {
+  nameInState,
+  type PlacedPrimitive,
+  placedPrimitives,
+  primitiveOf,
+  stoppingBefore,
+  weakRequirementOf,
+} from '@nyx/config';
 import { type ClusterModel, type SummaryEntry, schedule } from '@nyx/scheduler';
 import type { ClusterState, ConfiguredState } from '../replicated/state/cluster-state.ts';
 import type { Instance } from '../replicated/state/instance.ts';
@@ -18,9 +25,11 @@ const KEEPS_RUNNING: readonly SummaryEntry['verb'][] = ['Start', 'Promote'];
 
 /** Returns the model in which each instance is pinned that would be stopped or demoted under an unmanaged resource. */
 export function withPinnedInstances(cluster: ConfiguredState, model: ClusterModel): ClusterModel {
-  // Without quorum, other nodes may start the resources, so the stops must be attempted.
-  if (!model.quorate) return model;
-  return withPins(cluster, model, neededByUnmanaged(cluster));
+  const { configuration } = cluster;
+  // Without quorum, a resource may stay only if the other nodes must fence this one before they take it over.
+  const mayStay = ({ resource }: Pin): boolean =>
+    model.quorate || (configuration.fencing.enabled && weakRequirementOf(configuration, resource) === null);
+  return withPins(cluster, model, neededByUnmanaged(cluster).filter(mayStay));
 }
 
 /** Pins those of `needed` that the plan would stop. A pinned instance can displace another one, so this repeats. */
