@@ -516,6 +516,7 @@ export class ManagerCore {
       epoch,
       configuration,
       nowMs: this.#nowMs,
+      quorumLostMs: this.#ring.quorumLostMs,
       detectionSkewMs: this.#ring.detectionSkewMs,
       agreedHolder: this.#localWork.holder.agreedIn(state),
       together: this.#localWork.holder.basisIn(state),

@@ -19,8 +19,12 @@ import { TargetStops } from './planning/migration-stops.ts';
 import { OperationWatch } from './planning/operation-watch.ts';
 import { PlanPause } from './planning/plan-pause.ts';
 import { PlanSpacing } from './planning/plan-spacing.ts';
+import { endsQuorumGrace, type QuorumGraceView } from './planning/quorum-grace.ts';
 
-export interface ControllerView extends FencingView, Pick<IncidentView, 'problems' | 'silenceSince'> {
+export interface ControllerView
+  extends FencingView,
+    Pick<QuorumGraceView, 'quorumLostMs'>,
+    Pick<IncidentView, 'problems' | 'silenceSince'> {
   /** The role of this partition, which determines what it may do. */
   readonly partitionRole: PartitionRole;
   readonly epochMs: number;
@@ -70,7 +74,7 @@ export class CycleMemory {
       this.spacing,
       this.targetStops,
     ];
-    return id === RECHECK_TIMER || waiting.some((each) => each.takeTimer(id));
+    return id === RECHECK_TIMER || endsQuorumGrace(id) || waiting.some((each) => each.takeTimer(id));
   }
 
   /** Forgets all that rests on the previous membership. */

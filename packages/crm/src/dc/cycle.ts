@@ -41,6 +41,7 @@ import { reviewPrimaries } from './planning/ending-primaries.ts';
 import { reviewFallbacks } from './planning/fallbacks.ts';
 import { readyActions } from './planning/next-steps.ts';
 import { stepNotifications } from './planning/notifications.ts';
+import { awaitsQuorum, urgentActions } from './planning/quorum-grace.ts';
 import { reviewRetries } from './planning/retries.ts';
 import { withShutdownStops } from './planning/shutdown-stops.ts';
 import { hasSettled, isQuiet } from './settling.ts';
@@ -66,6 +67,7 @@ function decide(cycle: Cycle): void {
   const { state } = view;
   const model = clusterModel(view);
   const plan = view.schedule(model);
+  if (awaitsQuorum(view, effects)) return stopOnlyUrgently(cycle, model, plan);
 
   fence(cycle, model, plan);
   if (may(view, 'fence')) memory.departures.reconcile(view, effects);
@@ -93,6 +95,13 @@ const isPlanHeld = ({ view, memory, effects }: Cycle): boolean =>
 /** Agent metadata provides timeouts and monitors. A plan made without it would be outdated immediately. */
 const agentsAreDescribed = (state: ClusterState, configuration: ClusterConfiguration): boolean =>
   placedPrimitives(configuration).every(({ primitive }) => state.agents[primitive.agent] !== undefined);
+
+/** Just after a loss of quorum, dispatches only the stops that another partition may rely on. */
+function stopOnlyUrgently(cycle: Cycle, model: ClusterModel, plan: Schedule): void {
+  for (const node of drainingNodes(cycle.view.state)) drain(cycle, node);
+  const urgent = urgentActions(cycle.view.configuration, plan);
+  if (urgent.size > 0) dispatch(cycle, gate(cycle, model, plan, urgent));
+}
 
 /** Dispatches only the part of the plan that a frozen cluster may carry out. */
 function decideWhileFrozen(cycle: Cycle): void {
@@ -145,12 +154,17 @@ function drain(cycle: Cycle, node: string): Schedule {
 
 type DispatchWork = Omit<DispatchInput, keyof ControllerView | 'nextOperationId'>;
 
-/** Returns the work that may begin now: the actions that pass the gates, their notifications, and further probes. */
-function gate(cycle: Cycle, model: ClusterModel, plan: Schedule): DispatchWork {
+/**
+ * Returns the work that may begin now: the actions that pass the gates, their notifications, and further probes. With `only`, no
+ * other actions than those with these IDs.
+ */
+function gate(cycle: Cycle, model: ClusterModel, plan: Schedule, only?: ReadonlySet<string>): DispatchWork {
   const { view, memory, effects } = cycle;
   const { state, configuration } = view;
   const { passed, unconfirmed } = runGates({ ...view, model, plan });
-  const due = passed.filter(({ kind, node }) => kind !== 'shutdown' || isShutdownDue(cycle, model, node));
+  const due = passed
+    .filter(({ id }) => only?.has(id) ?? true)
+    .filter(({ kind, node }) => kind !== 'shutdown' || isShutdownDue(cycle, model, node));
   const ready = memory.targetStops.paced(state, due, effects);
   const stillWaiting = new Set(plan.postponed.map(({ resource }) => resource));
   return {

@@ -43,6 +43,8 @@ export class RingWatch {
   answeringPeers: readonly string[] = [];
   /** The maximum difference between the times at which two nodes detect that they have lost contact. */
   detectionSkewMs = DETECTION_SKEW_MS;
+  /** When the ring lost its quorum, or `null` if it has quorum or this manager has never seen it with one. */
+  quorumLostMs: number | null = null;
   readonly formerNodes = new FormerNodeWatch();
   /** The members whose messages could not be decoded in this epoch, with the reason. */
   readonly unreadablePeers = new Map<string, string>();
@@ -162,6 +164,7 @@ export class RingWatch {
     this.membership = view;
     const { quorate, reason, twoNode } = view.quorum;
     if (quorate && !twoNode && !before?.quorum.quorate) this.#majoritySinceMs = nowMs;
+    if (quorate || before?.quorum.quorate) this.quorumLostMs = quorate ? null : nowMs;
     return before !== null && before.quorum.quorate !== quorate ? { quorate, reason } : null;
   }
 

@@ -21,6 +21,7 @@ test('a member that is not the DC warms up by planning for the loss of all other
     epochMs: 0,
     clusterMs: 0,
     quorate: false,
+    quorumLostMs: null,
     detectionSkewMs: 100,
     silentMs: () => 0,
     contactAtMs: () => 0,

@@ -46,6 +46,7 @@ function viewOf(
       idPrefix: 'dc',
     },
     ...{
+      quorumLostMs: null,
       detectionSkewMs: 0,
       silentMs: () => 0,
       contactAtMs: () => 0,

@@ -82,3 +82,50 @@ describe('a volume beneath a resource in maintenance mode', () => {
     expect(scene.cluster.ring.watchdogs.leftMs(host.ring)).toBeLessThan(Infinity);
   });
 });
+
+describe('a node that loses quorum', () => {
+  const stopsIn = (scene: Scene): readonly string[] => scene.log.filter((line) => line.startsWith('stop '));
+  const textOf = (terms: Partial<DocumentTerms>): string => document('', 3, terms);
+
+  /** No node has quorum afterward, so none is fenced. */
+  function withoutQuorum(options: SceneOptions = {}): Scene {
+    const scene = Scene.started({ nodeCount: 3, ...options });
+    scene.expectService(HOLDER);
+    scene.cut(HOLDER);
+    scene.cut('node-2');
+    scene.runUntil(() => !scene.core(HOLDER).quorate);
+    return scene;
+  }
+
+  it('stops nothing, and commits nothing, if quorum returns within a moment', () => {
+    const scene = withoutQuorum();
+    const before = scene.log.length;
+    scene.runFor(300);
+    expect(scene.ask(HOLDER, { type: 'stop', resource: SERVICE }).refusal).toBeDefined();
+    scene.heal();
+    scene.runFor(5000);
+    scene.settle();
+    expect(scene.log.slice(before)).toEqual([]);
+  });
+
+  it('begins to stop its resources within a second', () => {
+    const scene = withoutQuorum();
+    scene.runUntil(() => stopsIn(scene).length > 0, 1000);
+    scene.runUntil(() => stopsIn(scene).length === GROUP.length);
+  });
+
+  it.each<[string, SceneOptions, readonly string[]]>([
+    ['fabric fencing is enough', { document: textOf({ fencing: 'disk' }) }, GROUP],
+    ['a watchdog fences it', { document: withWatchdog(textOf({})), watchdogTimeoutMs: 10_000 }, GROUP],
+    [
+      'it has a watchdog besides its fence device',
+      { document: document('watchdog: {}\n', 3), watchdogTimeoutMs: 10_000 },
+      GROUP,
+    ],
+    ['a resource needs only quorum', { document: textOf({ requires: { address: 'quorum' } }) }, GROUP.slice(1)],
+  ])('does not wait if %s', (_, options, stopped) => {
+    const scene = withoutQuorum(options);
+    scene.runFor(400);
+    expect(stopsIn(scene)).toEqual(stopped.toReversed().map((id) => `stop ${id} ${HOLDER}`));
+  });
+});
