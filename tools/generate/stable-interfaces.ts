@@ -1,6 +1,7 @@
 /**
- * Generates the OpenAPI document, the baseline and the page of the stable interfaces, and marks them in the references.
- * With `--check`, writes nothing and fails if a file is out of date. Before 1.0.0, `--reset` accepts incompatible changes.
+ * Generates the OpenAPI document, the types of its clients, the baseline and the page of the stable interfaces, and marks
+ * them in the references. With `--check`, writes nothing and fails if a file is out of date.
+ * Before 1.0.0, `--reset` accepts incompatible changes.
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,6 +10,7 @@ import { VERSION } from '@nyx/foundation/version';
 import { BASELINE, updatedBaseline } from '../stable/baseline.ts';
 import { operationsOf, readInterfaces } from '../stable/interfaces.ts';
 import { promisesOf, unknownDeclarations } from '../stable/promises.ts';
+import { apiTypes } from './api-types.ts';
 
 const pathOf = (file: string): string => join(import.meta.dirname, '../..', file);
 const read = (file: string): string => (existsSync(pathOf(file)) ? readFileSync(pathOf(file), 'utf8') : '');
@@ -119,6 +121,7 @@ try {
   // The version of the API replaces that of the build, so that a release does not change the file.
   const document = { ...api, info: { ...api.info, version: '1' } };
   update('docs/reference/openapi.json', () => `${JSON.stringify(document, null, 1)}\n`);
+  update('packages/api/src/generated/routes.ts', () => apiTypes(api));
   update('docs/reference/stable.md', () => PAGE);
   const names = [...routes.map(({ route }) => route), ...stable.STABLE_FINDINGS];
   for (const page of ['api', 'doctor']) update(`docs/reference/${page}.md`, (text) => marked(text, names));

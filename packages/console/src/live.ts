@@ -5,11 +5,13 @@
  * A host that loses power closes no connections. The node therefore sends a heartbeat every second, and missing
  * heartbeats mark the data as stale.
  */
+
+import { to } from '@nyx/api/requests';
 import type { StatusView } from '@nyx/contract';
 import { batch, computed, signal } from '@preact/signals';
 import { createParser } from 'eventsource-parser';
 import { parseSanitized } from './model/sanitize.ts';
-import { ApiError, get, send, session } from './session.ts';
+import { ApiError, ask, send, session } from './session.ts';
 import { language } from './texts/index.ts';
 
 const OLD_AFTER_MS = 3000;
@@ -53,11 +55,11 @@ function heard(at: string): void {
 
 async function follow(signal: AbortSignal): Promise<void> {
   if (liveStatus.value === null) {
-    liveStatus.value = await get<StatusView>('status', signal);
+    liveStatus.value = await ask(to('GET status'), signal);
     // Start the staleness timer now, in case the stream never opens.
     heard(liveStatus.value.at);
   }
-  const { body } = await send('GET', `live?after=${liveStatus.value.lastEvent}`, undefined, signal);
+  const { body } = await send(to('GET live', { query: { after: liveStatus.value.lastEvent } }), signal);
   if (!body) return;
   const parser = createParser({
     onEvent({ event, data }) {

@@ -4,7 +4,9 @@
  * The token is kept in local storage, which is private to this origin, and sent in a header. A cookie would be sent to
  * every port of the host, including the services that the cluster runs.
  */
+
 import type { CreatedSession } from '@nyx/api/client';
+import { type ApiRequest, to } from '@nyx/api/requests';
 import { computed, type Signal, signal } from '@preact/signals';
 import { parseSanitized } from './model/sanitize.ts';
 import { language, texts } from './texts/index.ts';
@@ -85,7 +87,7 @@ const parseResponse = async <Answer>(answer: Response): Promise<Answer> =>
 export async function signIn(
   by: { readonly name: string; readonly password: string } | { readonly code: string },
 ): Promise<void> {
-  keepSession(await parseResponse<Session>(await send('POST', 'session', by, undefined, null)));
+  keepSession(await parseResponse<Session>(await send(to('POST session', { body: by }), undefined, null)));
   failedSignOut.value = null;
 }
 
@@ -99,7 +101,7 @@ export async function signOut({ name }: Session): Promise<void> {
   // The user may close the tab before the response arrives.
   localStorage.removeItem(KEY);
   try {
-    await send('DELETE', 'session', undefined, AbortSignal.timeout(SIGN_OUT_TIMEOUT_MS));
+    await send(to('DELETE session'), AbortSignal.timeout(SIGN_OUT_TIMEOUT_MS));
   } catch (error) {
     failedSignOut.value = { name, reason: error instanceof ApiError ? error.message : texts().page.unreachable };
   }
@@ -111,16 +113,14 @@ export async function signOut({ name }: Session): Promise<void> {
  * network failure.
  */
 export async function send(
-  method: string,
-  path: string,
-  body?: unknown,
+  { method, target, body }: ApiRequest,
   signal?: AbortSignal,
   as = session.value,
 ): Promise<Response> {
   const token = as?.token;
   let answer: Response;
   try {
-    answer = await fetch(`/api/v1/${path}`, {
+    answer = await fetch(target, {
       method,
       cache: 'no-store',
       headers: {
@@ -143,16 +143,9 @@ export async function send(
   throw new ApiError(answer.status, problem.detail ?? texts().page.unreachable, problem.remedy);
 }
 
-export const get = async <Answer>(path: string, signal?: AbortSignal): Promise<Answer> =>
-  parseResponse(await send('GET', path, undefined, signal));
-
-export const post = async <Answer>(path: string, body?: unknown, signal?: AbortSignal): Promise<Answer> =>
-  parseResponse(await send('POST', path, body, signal));
-
-export const put = async <Answer>(path: string, body: unknown): Promise<Answer> =>
-  parseResponse(await send('PUT', path, body));
-
-export const remove = async <Answer>(path: string): Promise<Answer> => parseResponse(await send('DELETE', path));
+/** Sends a request like {@link send}, and returns its parsed response. */
+export const ask = async <Answer>(request: ApiRequest<Answer>, signal?: AbortSignal): Promise<Answer> =>
+  parseResponse(await send(request, signal));
 
 addEventListener('storage', ({ key }) => {
   if (key === KEY || key === null) session.value = stored();

@@ -19,7 +19,7 @@ it.each(['data', ''])(
     expect(JSON.stringify(plain)).not.toContain('acceptDataLoss');
     expect(forced).toMatchObject({
       weight: 'grave',
-      body: { acceptDataLoss: true },
+      request: { body: { acceptDataLoss: true } },
       planned: { acceptDataLoss: true },
     });
   },

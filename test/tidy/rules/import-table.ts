@@ -43,6 +43,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/scheduler',
   ],
   console: [
+    '@nyx/api/requests',
     '@nyx/foundation/commands',
     '@nyx/foundation/duration',
     '@nyx/foundation/printable',

@@ -8,7 +8,7 @@ import type { Violation } from '../violation.ts';
 
 /** The entries of each directory, lowest first. `*` stands for the files in the directory that are not named. */
 const LAYERS: Readonly<Record<string, string>> = {
-  'packages/api/src': 'http storage tls access audit client listener server routes * io index.ts',
+  'packages/api/src': 'generated http storage tls access audit client listener server routes * io index.ts',
   'packages/console/src': 'model texts * parts forms screens main.tsx',
   'packages/config/src': 'model schema document checks * joining editing index.ts',
   'packages/crm/src': `schema-parts.ts reporting replicated scheduling storage ports.ts effects.ts health dc member history status

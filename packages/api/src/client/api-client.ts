@@ -30,7 +30,6 @@ import type {
   NodeStatus,
   Recovery,
   Registry,
-  RegistryEntry,
   ResourceDetails,
   ResourceLogListing,
   ResourceLogQuery,
@@ -71,9 +70,9 @@ import type {
   SignInCode,
   TokenSummary,
 } from '../http/schemas.ts';
-import { askAllNodes } from './ask-all-nodes.ts';
 import { messagesOfStream } from './event-stream.ts';
-import { createTransport, type Endpoint, type RequestOptions, type Transport } from './transport.ts';
+import { type ApiRequest, to, withQuery } from './requests.ts';
+import { createTransport, type Endpoint, type Transport } from './transport.ts';
 
 /** How long to wait for a change to complete. Passing `null` instead returns as soon as the change is accepted. */
 export interface Wait {
@@ -137,7 +136,6 @@ export interface ApiClient {
   /** Returns the agents installed on the node that serves the request. */
   agents(): Promise<InstalledAgents>;
   manualOf(agent: string): Promise<AgentManual>;
-  /** Stores a secret on all online nodes. Never replaces one. */
   secrets(): Promise<SecretSummary[]>;
   setSecret(name: string, value: string): Promise<SecretChange & Advised>;
   removeSecret(name: string): Promise<SecretChange>;
@@ -238,15 +236,6 @@ export interface ApiClient {
   changePassword(passwords: { readonly old: string; readonly new: string }): Promise<CreatedSession & Advised>;
 }
 
-const waitQuery = (wait: Wait | null): Record<string, string> =>
-  wait === null ? {} : { wait: 'settled', timeout: `${wait.timeoutMs}ms` };
-
-/** Takes the list out of a response. */
-const listIn = async <Item>(name: string, response: Promise<unknown>): Promise<Item[]> =>
-  ((await response) as Record<string, unknown>)[name] as Item[];
-
-const segment = encodeURIComponent;
-
 /** A manager that cannot report its status within this time is treated as down. */
 const STATUS_TIMEOUT_MS = 5_000;
 
@@ -272,111 +261,18 @@ const ACCEPTANCE_TIMEOUT_MS = 120_000;
  */
 const QUESTION_TIMEOUT_MS = 60_000;
 
-const inspectionCalls = (
-  question: <Answer>(method: string, path: string) => Promise<Answer>,
-): Pick<ApiClient, 'examine' | 'agents' | 'manualOf' | 'testDevice' | 'testAlert' | 'attributes'> => ({
-  examine: () => question('POST', '/api/v1/doctor'),
-  agents: () => question('GET', '/api/v1/agents'),
-  manualOf: (agent) => question('GET', `/api/v1/agents/${segment(agent)}`),
-  testDevice: (device) => question('POST', `/api/v1/fence-devices/${segment(device)}/test`),
-  testAlert: (alert) => question('POST', `/api/v1/alerts/${segment(alert)}/test`),
-  attributes: () => listIn('attributes', question('GET', '/api/v1/attributes')),
-});
+/** The timeout of a query that the node passes on to its peers, which allows for peers that do not answer. */
+const SURVEY_TIMEOUT_MS = 30_000;
+/** Longer than the manager waits for the hosts. */
+const HOST_STEP_TIMEOUT_MS = 330_000;
 
-const localNodeCalls = (transport: Transport, change: Change): Pick<ApiClient, 'leave' | 'announceRestart'> => ({
-  leave: (stopServices, wait) => change('/api/v1/daemon/stop', { stopServices }, wait),
-  announceRestart: (withinMs) =>
-    transport.request('POST', '/api/v1/announce-restart', {
-      body: { withinMs },
-      timeoutMs: ANNOUNCEMENT_TIMEOUT_MS,
-    }) as Promise<CommandAnswer>,
-});
-
-function ringCalls(transport: Transport): Pick<ApiClient, 'ring' | 'rotateKey' | 'reload' | 'expectVotes'> {
-  const demand = <Answer>(method: string, path: string, body?: unknown): Promise<Answer> =>
-    transport.request(method, path, { body, timeoutMs: RING_TIMEOUT_MS }) as Promise<Answer>;
-  return {
-    ring: () => transport.request('GET', '/api/v1/ring', {}) as ReturnType<ApiClient['ring']>,
-    rotateKey: () => demand('POST', '/api/v1/ring/rotate-key'),
-    reload: () => demand('POST', '/api/v1/ring/reload'),
-    expectVotes: (votes) => demand('PUT', '/api/v1/ring/expected-votes', { votes }),
-  };
+/** The ways to send a request. They differ in their timeouts. */
+interface Senders extends Transport {
+  ask<Answer>(request: ApiRequest<Answer>): Promise<Answer>;
+  /** For a change that takes no reason, and does not wait for its effects. */
+  submit<Answer>(request: ApiRequest<Answer>): Promise<Answer>;
+  change(request: ApiRequest<CommandAnswer>, wait?: Wait | null): Promise<CommandAnswer>;
 }
-
-type AccessCalls = Pick<
-  ApiClient,
-  'invite' | 'invitations' | 'withdrawInvitation' | 'join' | 'previewJoin' | 'tokens' | 'createToken' | 'revokeToken'
->;
-
-/** The calls that grant access: invitations for hosts, and API tokens for clients. */
-function accessCalls(transport: Transport): AccessCalls {
-  /** Of a value, only the digest is sent, because proxies and logs record paths. */
-  const revoke = async (list: string, given: string, secretOf: () => string): Promise<Revocation> => {
-    const { hash } = await import('node:crypto');
-    const reference = hasCredential(given) ? `sha256:${hash('sha256', secretOf())}` : segment(given);
-    const options = { timeoutMs: ACCEPTANCE_TIMEOUT_MS };
-    return (await transport.request('DELETE', `/api/v1/${list}/${reference}`, options)) as Revocation;
-  };
-  const post = <Answer>(path: string, body?: unknown): Promise<Answer> =>
-    transport.request('POST', path, { body, timeoutMs: ACCEPTANCE_TIMEOUT_MS }) as Promise<Answer>;
-  return {
-    invite: (replaces) => post(`/api/v1/invitations${replaces === undefined ? '' : `?replaces=${segment(replaces)}`}`),
-    invitations: () => listIn('invitations', transport.request('GET', '/api/v1/invitations', {})),
-    withdrawInvitation: (given) => revoke('invitations', given, () => parseInvitation(given).secret),
-    previewJoin: (newcomer) => post('/api/v1/join/preview', newcomer),
-    join: (newcomer) => post('/api/v1/join', newcomer),
-    tokens: () => listIn('tokens', transport.request('GET', '/api/v1/tokens', {})),
-    createToken: (name, role, more) => post('/api/v1/tokens', { name, role, ...more }),
-    revokeToken: (given) => revoke('tokens', given, () => given),
-  };
-}
-
-type UserCalls = Pick<
-  ApiClient,
-  | 'users'
-  | 'putUser'
-  | 'addUser'
-  | 'setRole'
-  | 'removeUser'
-  | 'endSessions'
-  | 'createSignInCode'
-  | 'signIn'
-  | 'session'
-  | 'signOut'
-  | 'changePassword'
->;
-
-function userCalls(transport: Transport, change: Change): UserCalls {
-  const call = <Answer>(method: string, path: string, body?: unknown): Promise<Answer> =>
-    transport.request(method, path, { body, timeoutMs: ACCEPTANCE_TIMEOUT_MS }) as Promise<Answer>;
-  const pathOf = (name: string): string => `/api/v1/users/${segment(name)}`;
-  return {
-    users: () => listIn('users', call('GET', '/api/v1/users')),
-    putUser: (name, password, role) => change(pathOf(name), { password, role }, null, 'PUT'),
-    addUser: (name, password, role) => change(pathOf(name), { password, role, createOnly: true }, null, 'PUT'),
-    setRole: (name, role) => change(pathOf(name), { role }, null, 'PUT'),
-    removeUser: (name) => change(pathOf(name), undefined, null, 'DELETE'),
-    endSessions: (name) => change(`${pathOf(name)}/sessions`, undefined, null, 'DELETE'),
-    createSignInCode: (name) => call('POST', '/api/v1/session/codes', { name }),
-    signIn: (by) => call('POST', '/api/v1/session', by),
-    session: () => call('GET', '/api/v1/session'),
-    signOut: async () => {
-      await call('DELETE', '/api/v1/session');
-    },
-    changePassword: (passwords) => call('PUT', '/api/v1/session/password', passwords),
-  };
-}
-
-type Change = (path: string, body: unknown, wait: Wait | null, method?: string) => Promise<CommandAnswer>;
-
-const failoverTestCalls = (
-  change: Change,
-): Pick<ApiClient, 'measureFencing' | 'startFailoverTest' | 'reportFailoverTest'> => ({
-  measureFencing: (node, device, wait) => change(`/api/v1/nodes/${segment(node)}/fence-measurement`, { device }, wait),
-  startFailoverTest: (node, wait) => change(`/api/v1/nodes/${segment(node)}/failover-test`, undefined, wait),
-  reportFailoverTest: (node, report) =>
-    change(`/api/v1/nodes/${segment(node)}/failover-test/result`, report, null, 'PUT'),
-});
 
 /** These work only on the local socket. */
 export interface HandoverCalls {
@@ -388,90 +284,187 @@ export interface HandoverCalls {
   apply(document: string, base: number, wait: Wait | null): Promise<CommandAnswer>;
 }
 
-/** Longer than the manager waits for the hosts. */
-const HOST_STEP_TIMEOUT_MS = 330_000;
-
-function handoverCalls(transport: Transport, change: Change): HandoverCalls {
-  const post = <Answer>(path: string, body: unknown): Promise<Answer> =>
-    transport.request('POST', path, { body, timeoutMs: HOST_STEP_TIMEOUT_MS }) as Promise<Answer>;
-  return {
-    step: (step, volumes) => listIn('nodes', post('/api/v1/handover/steps', { step, volumes })),
-    plan: (document, base) => post('/api/v1/handover/plan', { document, base }),
-    claim: (resource, node) => change('/api/v1/handover/claims', { resource, node }, null),
-    apply: (document, base, wait) => change('/api/v1/handover', { document, base }, wait),
-  };
-}
-
-const AUDIT_PATH = '/api/v1/audit';
-
 export interface AuditCalls {
   list(query: AuditQuery): Promise<AuditListing>;
   /** Works only on the local socket. */
   record(action: LocalAction): Promise<void>;
 }
 
-const auditCalls = (transport: Transport): AuditCalls => ({
-  list: (query) => askAllNodes(transport, AUDIT_PATH, query),
-  record: async (body) => void (await transport.request('POST', AUDIT_PATH, { body })),
-});
-
-const REGISTRY_PATH = '/api/v1/registry';
-const registryPathOf = (key: string): string => `${REGISTRY_PATH}/${encodeURIComponent(key)}`;
-
-/** The registry over REST, with the same interface as in the ring's client library. */
-function registryCalls(transport: Transport): Registry {
-  const call = (method: string, path: string, body?: unknown) =>
-    transport.request(method, path, { body }) as Promise<RegistryEntry>;
-  return {
-    get: (key) => call('GET', registryPathOf(key)),
-    set: (key, type, value) =>
-      call('PUT', registryPathOf(key), {
-        type,
-        value: typeof value === 'bigint' ? String(value) : value,
-      }) as ReturnType<Registry['set']>,
-    increment: (key, by = 1) => call('POST', `${registryPathOf(key)}/increment`, { by }),
-    delete: async (key) => void (await call('DELETE', registryPathOf(key))),
-    list: (prefix = '') => listIn('entries', transport.request('GET', REGISTRY_PATH, { query: { prefix } })),
-    async watch(prefix = '') {
-      const closing = new AbortController();
-      const response = transport.stream(REGISTRY_PATH, { prefix }, closing.signal);
-      await response;
-      return {
-        close: () => closing.abort(),
-        async *[Symbol.asyncIterator]() {
-          for await (const { data } of messagesOfStream(response, closing.signal)) yield JSON.parse(data);
-        },
-      };
+const stateCalls = ({ request, stream, ask }: Senders) =>
+  ({
+    status: () => request(to('GET status'), STATUS_TIMEOUT_MS),
+    async *followStatus(signal) {
+      for await (const { data } of messagesOfStream(stream(to('GET status'), signal), signal))
+        yield JSON.parse(data) as StatusView;
     },
-  };
+    nodes: async () => (await request(to('GET nodes'))).nodes,
+    resources: async () => (await request(to('GET resources'))).resources,
+    attributes: async () => (await ask(to('GET attributes'))).attributes,
+    recovery: () => request(to('GET recovery')),
+    incidents: async (query) => (await request(to('GET incidents', { query }))).incidents,
+    incident: (id) => request(to('GET incidents/{id}', { path: { id } })),
+    events: (after, filter) => request(to('GET events', { query: { ...filter, after, format: 'json' } })),
+    async *followEvents(after, signal, filter) {
+      const response = stream(to('GET events', { query: { ...filter, after } }), signal);
+      for await (const message of messagesOfStream(response, signal)) {
+        const value = JSON.parse(message.data) as unknown;
+        if (message.event === 'missed') yield { type: 'missed', oldest: (value as { oldest: number }).oldest };
+        else yield { type: 'entry', entry: value as JournalEntry };
+      }
+    },
+    resourceDetails: (id) => ask(to('GET resources/{id}', { path: { id } })),
+    why: (id) => ask(to('GET resources/{id}/why', { path: { id } })),
+    whyNot: (id, node, role) =>
+      ask(to('GET resources/{id}/why-not', { path: { id }, query: { node, role: role ?? undefined } })),
+    whatIf: (assume) => ask(to('POST what-if', { body: { assume } })),
+    simulate: (body) => ask(to('POST simulate', { body })),
+  }) satisfies Partial<ApiClient>;
+
+const configurationCalls = ({ request, ask, change }: Senders) =>
+  ({
+    configuration: () => request(to('GET configuration')),
+    configurationHistory: async () => (await request(to('GET configuration/versions'))).versions,
+    configurationAt: (version) => request(to('GET configuration/versions/{version}', { path: { version } })),
+    checkConfiguration: (document, origin) => ask(to('POST configuration/check', { body: { document, origin } })),
+    planConfiguration: (body) => ask(to('POST configuration/plan', { body })),
+    validateWithAgents: (body) => ask(to('POST configuration/validate-all', { body })),
+    configure: (body, wait) => change(to('PUT configuration', { body }), wait),
+    secrets: async () => (await ask(to('GET secrets'))).secrets,
+    setSecret: (name, value) => ask(to('PUT secrets/{name}', { path: { name }, body: { value } })),
+    removeSecret: (name) => ask(to('DELETE secrets/{name}', { path: { name } })),
+    certificate: () => request(to('GET certificate')),
+    setSiteCertificate: (body, scope) =>
+      ask(body ? to('PUT certificate', { query: { scope }, body }) : to('DELETE certificate', { query: { scope } })),
+    examine: () => ask(to('POST doctor')),
+    agents: () => ask(to('GET agents')),
+    manualOf: (id) => ask(to('GET agents/{id}', { path: { id } })),
+    testDevice: (id) => ask(to('POST fence-devices/{id}/test', { path: { id } })),
+    testAlert: (id) => ask(to('POST alerts/{id}/test', { path: { id } })),
+  }) satisfies Partial<ApiClient>;
+
+const commandCalls = ({ request, change }: Senders) =>
+  ({
+    standby: (nodes, stopServices, wait) => change(to('POST nodes/standby', { body: { nodes, stopServices } }), wait),
+    unstandby: (nodes, wait) => change(to('POST nodes/unstandby', { body: { nodes } }), wait),
+    fence: (name, confirm, wait) => change(to('POST nodes/{name}/fence', { path: { name }, body: { confirm } }), wait),
+    powerOn: (name, device, wait) =>
+      change(to('POST nodes/{name}/power-on', { path: { name }, body: { device } }), wait),
+    measureFencing: (name, device, wait) =>
+      change(to('POST nodes/{name}/fence-measurement', { path: { name }, body: { device } }), wait),
+    startFailoverTest: (name, wait) => change(to('POST nodes/{name}/failover-test', { path: { name } }), wait),
+    reportFailoverTest: (name, body) => change(to('PUT nodes/{name}/failover-test/result', { path: { name }, body })),
+    recover: (confirm, wait) => change(to('POST recovery', { body: { confirm } }), wait),
+    useLocalData: (resources, confirm, wait) =>
+      change(to('POST recovery/local-data', { body: { resources, confirm } }), wait),
+    promoteDatabase: (id, node, acceptDataLoss, wait) =>
+      change(to('POST databases/{id}/promote', { path: { id }, body: { node, acceptDataLoss } }), wait),
+    rebuildDatabase: (id, node) => change(to('POST databases/{id}/rebuild', { path: { id }, body: { node } })),
+    maintenance: (body, wait) => change(to('POST maintenance', { body }), wait),
+    hold: (verb, id, wait) => change(to(`POST resources/{id}/${verb}`, { path: { id } }), wait),
+    move: (id, node, wait) => change(to('POST resources/{id}/move', { path: { id }, body: { node } }), wait),
+    acknowledge: (id) => change(to('POST acknowledgments/{id}', { path: { id } })),
+    unacknowledge: (id) => change(to('DELETE acknowledgments/{id}', { path: { id } })),
+    cleanup(id, node, wait, acceptDataLoss) {
+      const body = { node, acceptDataLoss };
+      if (id === null) return change(to('POST cleanup', { body }), wait);
+      return change(to('POST resources/{id}/cleanup', { path: { id }, body }), wait);
+    },
+    leave: (stopServices, wait) => change(to('POST daemon/stop', { body: { stopServices } }), wait),
+    announceRestart: (withinMs) =>
+      request(to('POST announce-restart', { body: { withinMs } }), ANNOUNCEMENT_TIMEOUT_MS),
+  }) satisfies Partial<ApiClient>;
+
+/** Of a value, only the digest is sent, because proxies and logs record paths. */
+async function grantReference(given: string, secretOf: () => string): Promise<string> {
+  const { hash } = await import('node:crypto');
+  return hasCredential(given) ? `sha256:${hash('sha256', secretOf())}` : given;
 }
 
-/** The calls for data that each node keeps outside the replicated state. */
-const nodeDataCalls = (
-  transport: Transport,
-): Pick<ApiClient, 'registry' | 'audit' | 'resourceLog' | 'drbdLayouts' | 'backupParts'> => ({
-  registry: registryCalls(transport),
-  audit: auditCalls(transport),
-  resourceLog: (id, query) => askAllNodes(transport, `/api/v1/resources/${encodeURIComponent(id)}/logs`, query),
-  drbdLayouts: () => listIn('nodes', askAllNodes(transport, '/api/v1/drbd/layouts', {})),
-  backupParts: () => askAllNodes(transport, '/api/v1/backup', {}),
+/** The calls that grant access: invitations for hosts, and users and API tokens for clients. */
+const accessCalls = ({ request, submit, change }: Senders) =>
+  ({
+    invite: (replaces) => submit(to('POST invitations', { query: { replaces } })),
+    invitations: async () => (await request(to('GET invitations'))).invitations,
+    async withdrawInvitation(given) {
+      const id = await grantReference(given, () => parseInvitation(given).secret);
+      return submit(to('DELETE invitations/{id}', { path: { id } }));
+    },
+    previewJoin: (body) => submit(to('POST join/preview', { body })),
+    join: (body) => submit(to('POST join', { body })),
+    tokens: async () => (await request(to('GET tokens'))).tokens,
+    createToken: (name, role, more) => submit(to('POST tokens', { body: { name, role, ...more } })),
+    revokeToken: async (given) =>
+      submit(to('DELETE tokens/{name}', { path: { name: await grantReference(given, () => given) } })),
+    users: async () => (await submit(to('GET users'))).users,
+    putUser: (name, password, role) => change(to('PUT users/{name}', { path: { name }, body: { password, role } })),
+    addUser: (name, password, role) =>
+      change(to('PUT users/{name}', { path: { name }, body: { password, role, createOnly: true } })),
+    setRole: (name, role) => change(to('PUT users/{name}', { path: { name }, body: { role } })),
+    removeUser: (name) => change(to('DELETE users/{name}', { path: { name } })),
+    endSessions: (name) => change(to('DELETE users/{name}/sessions', { path: { name } })),
+    createSignInCode: (name) => submit(to('POST session/codes', { body: { name } })),
+    signIn: (body) => submit(to('POST session', { body })),
+    session: () => submit(to('GET session')),
+    signOut: async () => void (await submit(to('DELETE session'))),
+    changePassword: (body) => submit(to('PUT session/password', { body })),
+  }) satisfies Partial<ApiClient>;
+
+const handoverCalls = ({ request, change }: Senders): HandoverCalls => ({
+  step: async (step, volumes) =>
+    (await request(to('POST handover/steps', { body: { step, volumes } }), HOST_STEP_TIMEOUT_MS)).nodes,
+  plan: (document, base) => request(to('POST handover/plan', { body: { document, base } }), HOST_STEP_TIMEOUT_MS),
+  claim: (resource, node) => change(to('POST handover/claims', { body: { resource, node } })),
+  apply: (document, base, wait) => change(to('POST handover', { body: { document, base } }), wait),
 });
 
-const historyCalls = (
-  ask: <Answer>(path: string, options?: RequestOptions) => Promise<Answer>,
-  follow: (path: string, query: Record<string, string>, signal?: AbortSignal) => ReturnType<typeof messagesOfStream>,
-): Pick<ApiClient, 'incidents' | 'incident' | 'events' | 'followEvents'> => ({
-  incidents: (query) => listIn('incidents', ask('/api/v1/incidents', { query })),
-  incident: (seq) => ask(`/api/v1/incidents/${seq}`),
-  events: (after, filter) => ask('/api/v1/events', { query: { ...filter, after: String(after), format: 'json' } }),
-  async *followEvents(after, signal, filter) {
-    for await (const message of follow('/api/v1/events', { ...filter, after: String(after) }, signal)) {
-      const value = JSON.parse(message.data) as unknown;
-      if (message.event === 'missed') yield { type: 'missed', oldest: (value as { oldest: number }).oldest };
-      else yield { type: 'entry', entry: value as JournalEntry };
-    }
+/** The registry over REST, with the same interface as in the ring's client library. */
+const registryCalls = ({ request, stream }: Senders): Registry => ({
+  get: (key) => request(to('GET registry/{key}', { path: { key } })),
+  set: (key, type, value) =>
+    request(
+      to('PUT registry/{key}', {
+        path: { key },
+        body: { type, value: typeof value === 'bigint' ? String(value) : value },
+      }),
+    ) as ReturnType<Registry['set']>,
+  increment: (key, by = 1) => request(to('POST registry/{key}/increment', { path: { key }, body: { by } })),
+  delete: async (key) => void (await request(to('DELETE registry/{key}', { path: { key } }))),
+  list: async (prefix = '') => (await request(to('GET registry', { query: { prefix } }))).entries,
+  async watch(prefix = '') {
+    const closing = new AbortController();
+    const response = stream(to('GET registry', { query: { prefix } }), closing.signal);
+    await response;
+    return {
+      close: () => closing.abort(),
+      async *[Symbol.asyncIterator]() {
+        for await (const { data } of messagesOfStream(response, closing.signal)) yield JSON.parse(data);
+      },
+    };
   },
 });
+
+/** The OpenAPI document omits this route, because only root's socket has it. */
+const BACKUP: ApiRequest<Awaited<ReturnType<ApiClient['backupParts']>>> = {
+  method: 'GET',
+  target: '/api/v1/backup',
+  body: undefined,
+};
+
+/** The calls for the ring, and for data that each node keeps outside the replicated state. */
+const nodeDataCalls = ({ request }: Senders) =>
+  ({
+    ring: () => request(to('GET ring')),
+    rotateKey: () => request(to('POST ring/rotate-key'), RING_TIMEOUT_MS),
+    reload: () => request(to('POST ring/reload'), RING_TIMEOUT_MS),
+    expectVotes: (votes) => request(to('PUT ring/expected-votes', { body: { votes } }), RING_TIMEOUT_MS),
+    audit: {
+      list: (query) => request(to('GET audit', { query }), SURVEY_TIMEOUT_MS),
+      record: async (body) => void (await request(to('POST audit', { body }))),
+    },
+    resourceLog: (id, query) => request(to('GET resources/{id}/logs', { path: { id }, query }), SURVEY_TIMEOUT_MS),
+    drbdLayouts: async () => (await request(to('GET drbd/layouts'), SURVEY_TIMEOUT_MS)).nodes,
+    backupParts: () => request(BACKUP, SURVEY_TIMEOUT_MS),
+  }) satisfies Partial<ApiClient>;
 
 /**
  * Creates a client for one node's API. `reason` is recorded in the event log with each change. The client connects only
@@ -479,73 +472,23 @@ const historyCalls = (
  */
 export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
   const transport = createTransport(endpoint);
-  const ask = <Answer>(path: string, options: RequestOptions = {}): Promise<Answer> =>
-    transport.request('GET', path, options) as Promise<Answer>;
-  const change = (path: string, body: unknown, wait: Wait | null, method = 'POST'): Promise<CommandAnswer> =>
-    transport.request(method, path, {
-      body,
-      query: { ...waitQuery(wait), ...(reason === '' ? {} : { reason }) },
-      timeoutMs: wait === null ? ACCEPTANCE_TIMEOUT_MS : wait.timeoutMs + ANSWER_GRACE_MS,
-    }) as Promise<CommandAnswer>;
-  const question = <Answer>(method: string, path: string, body?: unknown): Promise<Answer> =>
-    transport.request(method, path, { body, timeoutMs: QUESTION_TIMEOUT_MS }) as Promise<Answer>;
-  const follow = (path: string, query: Record<string, string>, signal: AbortSignal | undefined) =>
-    messagesOfStream(transport.stream(path, query, signal), signal);
+  const senders: Senders = {
+    ...transport,
+    ask: (request) => transport.request(request, QUESTION_TIMEOUT_MS),
+    submit: (request) => transport.request(request, ACCEPTANCE_TIMEOUT_MS),
+    change(request, wait) {
+      const query = { ...(wait && { wait: 'settled', timeout: `${wait.timeoutMs}ms` }), reason: reason || undefined };
+      const timeoutMs = wait ? wait.timeoutMs + ANSWER_GRACE_MS : ACCEPTANCE_TIMEOUT_MS;
+      return transport.request(withQuery(request, query), timeoutMs);
+    },
+  };
   return {
-    ...ringCalls(transport),
-    handover: handoverCalls(transport, change),
-    ...nodeDataCalls(transport),
-    ...accessCalls(transport),
-    ...userCalls(transport, change),
-    status: () => ask('/api/v1/status', { timeoutMs: STATUS_TIMEOUT_MS }),
-    async *followStatus(signal) {
-      for await (const message of follow('/api/v1/status', {}, signal)) yield JSON.parse(message.data) as StatusView;
-    },
-    nodes: () => listIn('nodes', ask('/api/v1/nodes')),
-    resources: () => listIn('resources', ask('/api/v1/resources')),
-    ...historyCalls(ask, follow),
-    configuration: () => ask('/api/v1/configuration'),
-    configurationHistory: () => listIn('versions', ask('/api/v1/configuration/versions')),
-    configurationAt: (version) => ask(`/api/v1/configuration/versions/${version}`),
-    checkConfiguration: (document, origin) => question('POST', '/api/v1/configuration/check', { document, origin }),
-    secrets: () => listIn('secrets', question('GET', '/api/v1/secrets')),
-    setSecret: (name, value) => question('PUT', `/api/v1/secrets/${segment(name)}`, { value }),
-    removeSecret: (name) => question('DELETE', `/api/v1/secrets/${segment(name)}`),
-    planConfiguration: (change) => question('POST', '/api/v1/configuration/plan', change),
-    validateWithAgents: (change) => question('POST', '/api/v1/configuration/validate-all', change),
-    resourceDetails: (id) => question('GET', `/api/v1/resources/${segment(id)}`),
-    why: (resource) => question('GET', `/api/v1/resources/${segment(resource)}/why`),
-    whyNot: (resource, node, role) => {
-      const query = new URLSearchParams({ node, ...(role === null ? {} : { role }) });
-      return question('GET', `/api/v1/resources/${segment(resource)}/why-not?${query}`);
-    },
-    whatIf: (assume) => question('POST', '/api/v1/what-if', { assume }),
-    simulate: (body) => question('POST', '/api/v1/simulate', body),
-    configure: (body, wait) => change('/api/v1/configuration', body, wait, 'PUT'),
-    standby: (nodes, stopServices, wait) => change('/api/v1/nodes/standby', { nodes, stopServices }, wait),
-    unstandby: (nodes, wait) => change('/api/v1/nodes/unstandby', { nodes }, wait),
-    fence: (node, confirm, wait) => change(`/api/v1/nodes/${segment(node)}/fence`, { confirm }, wait),
-    powerOn: (node, device, wait) => change(`/api/v1/nodes/${segment(node)}/power-on`, { device }, wait),
-    ...failoverTestCalls(change),
-    recovery: () => ask('/api/v1/recovery'),
-    ...inspectionCalls(question),
-    useLocalData: (resources, confirm, wait) => change('/api/v1/recovery/local-data', { resources, confirm }, wait),
-    promoteDatabase: (id, node, acceptDataLoss, wait) =>
-      change(`/api/v1/databases/${encodeURIComponent(id)}/promote`, { node, acceptDataLoss }, wait),
-    rebuildDatabase: (id, node) => change(`/api/v1/databases/${encodeURIComponent(id)}/rebuild`, { node }, null),
-    recover: (confirm, wait) => change('/api/v1/recovery', { confirm }, wait),
-    maintenance: (body, wait) => change('/api/v1/maintenance', body, wait),
-    hold: (verb, resource, wait) => change(`/api/v1/resources/${segment(resource)}/${verb}`, undefined, wait),
-    move: (resource, node, wait) => change(`/api/v1/resources/${segment(resource)}/move`, { node }, wait),
-    acknowledge: (id) => change(`/api/v1/acknowledgments/${segment(id)}`, undefined, null),
-    unacknowledge: (id) => change(`/api/v1/acknowledgments/${segment(id)}`, undefined, null, 'DELETE'),
-    cleanup: (resource, node, wait, acceptDataLoss) => change(cleanupPath(resource), { node, acceptDataLoss }, wait),
-    ...localNodeCalls(transport, change),
-    certificate: () => ask('/api/v1/certificate'),
-    setSiteCertificate: (site, scope) =>
-      question(site === null ? 'DELETE' : 'PUT', `/api/v1/certificate?scope=${scope}`, site ?? undefined),
+    ...stateCalls(senders),
+    ...configurationCalls(senders),
+    ...commandCalls(senders),
+    ...accessCalls(senders),
+    ...nodeDataCalls(senders),
+    handover: handoverCalls(senders),
+    registry: registryCalls(senders),
   };
 }
-
-const cleanupPath = (resource: string | null): string =>
-  resource === null ? '/api/v1/cleanup' : `/api/v1/resources/${segment(resource)}/cleanup`;

@@ -16,7 +16,7 @@ it.each([5000, 120_000])(
       silent.close();
     });
     const transport = createTransport({ url: `https://127.0.0.1:${port}`, token: '', fingerprint: '' });
-    const request = transport.request('POST', '/', { timeoutMs });
+    const request = transport.request({ method: 'POST', target: '/', body: undefined }, timeoutMs);
     vi.advanceTimersByTime(10_000);
     await expect(request).rejects.toMatchObject({
       code: 'NYX_API_UNREACHABLE',

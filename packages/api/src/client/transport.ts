@@ -13,6 +13,7 @@ import { CALLER_HEADER } from '../http/messages.ts';
 import { request as sendRequest } from '../http/node-http.ts';
 import type { Problem } from '../http/schemas.ts';
 import { CLUSTER_SERVER_NAME } from '../http/server-name.ts';
+import type { ApiRequest } from './requests.ts';
 
 /**
  * The address of the API. Over the socket, `user` is the name recorded in the event log. Over TLS, `fingerprint` is the
@@ -24,19 +25,11 @@ export type Endpoint =
   | { readonly socketPath: string; readonly user?: string; readonly onFailure?: (error: NyxError) => Promise<void> }
   | { readonly url: string; readonly token: string; readonly fingerprint: string };
 
-export interface RequestOptions {
-  readonly query?: Readonly<Record<string, string>>;
-  /** The request body, which is sent as JSON. */
-  readonly body?: unknown;
-  /** The timeout for the request and its response. Defaults to 10 s. */
-  readonly timeoutMs?: number;
-}
-
 export interface Transport {
-  /** Returns the parsed JSON of a successful response, or `null` if it has no body. */
-  request(method: string, path: string, options: RequestOptions): Promise<unknown>;
+  /** Returns the parsed JSON of a successful response, or `null` if it has no body. The timeout defaults to 10 s. */
+  request<Answer>(request: ApiRequest<Answer>, timeoutMs?: number): Promise<Answer>;
   /** Returns a successful response whose body is a stream of server-sent events. */
-  stream(path: string, query: Readonly<Record<string, string>>, signal?: AbortSignal): Promise<IncomingMessage>;
+  stream(request: ApiRequest, signal?: AbortSignal): Promise<IncomingMessage>;
 }
 
 const REQUEST_TIMEOUT_MS = 10_000;
@@ -234,11 +227,6 @@ const isSuccess = (answer: IncomingMessage): boolean => {
   return status >= 200 && status < 300;
 };
 
-const targetOf = (path: string, query: Readonly<Record<string, string>>): string => {
-  const search = new URLSearchParams(query).toString();
-  return search === '' ? path : `${path}?${search}`;
-};
-
 function timeLimit(endpoint: Endpoint, timeoutMs: number): { signal: AbortSignal; end(): void } {
   const controller = new AbortController();
   const timer = setTimeout(() => {
@@ -270,17 +258,15 @@ export function createTransport(endpoint: Endpoint): Transport {
 
 function singleAttempts(endpoint: Endpoint): Transport {
   return {
-    async request(method, path, options) {
-      const limit = timeLimit(endpoint, options.timeoutMs ?? REQUEST_TIMEOUT_MS);
+    async request({ method, target, body }, timeoutMs = REQUEST_TIMEOUT_MS) {
+      const limit = timeLimit(endpoint, timeoutMs);
       try {
-        const payload = options.body === undefined ? null : Buffer.from(JSON.stringify(options.body));
-        const target = targetOf(path, options.query ?? {});
+        const payload = body === undefined ? null : Buffer.from(JSON.stringify(body));
         const answer = await exchange(endpoint, method, target, payload, limit.signal);
         const text = await readBody(endpoint, answer);
         if (!isSuccess(answer)) throw errorOfProblem(endpoint, answer.statusCode ?? 0, text);
-        if (text === '') return null;
         try {
-          return JSON.parse(text) as unknown;
+          return JSON.parse(text || 'null');
         } catch (cause) {
           throw new NyxError('NYX_API_UNEXPECTED_ANSWER', `The response from ${whereIs(endpoint)} is not JSON.`, {
             cause,
@@ -290,11 +276,11 @@ function singleAttempts(endpoint: Endpoint): Transport {
         limit.end();
       }
     },
-    async stream(path, query, signal) {
+    async stream({ target }, signal) {
       const limit = timeLimit(endpoint, REQUEST_TIMEOUT_MS);
       const either = signal === undefined ? limit.signal : AbortSignal.any([limit.signal, signal]);
       try {
-        const answer = await exchange(endpoint, 'GET', targetOf(path, query), null, either, true);
+        const answer = await exchange(endpoint, 'GET', target, null, either, true);
         if (isSuccess(answer)) return answer;
         throw errorOfProblem(endpoint, answer.statusCode ?? 0, await readBody(endpoint, answer));
       } finally {

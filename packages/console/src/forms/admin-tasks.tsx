@@ -1,7 +1,8 @@
 /** The tasks of the Admin screen, each with its fields and its API request. */
-import type { Advised, CreatedToken } from '@nyx/api/client';
+
+import { to } from '@nyx/api/requests';
 import type { User, UserRole } from '@nyx/contract';
-import { ApiError, get, post, put, remove, send } from '../session.ts';
+import { ApiError, ask, send } from '../session.ts';
 import { adminTexts } from '../texts/admin.ts';
 import { texts } from '../texts/index.ts';
 import { Choice, NewPasswordFields, newPassword, type Task } from './task-dialog.tsx';
@@ -12,7 +13,6 @@ const REPORT_HOURS = [2, 24, 72, 168];
 const DOWNLOAD_MS = 60_000;
 
 type Collection = 'users' | 'tokens' | 'secrets';
-const at = (collection: Collection, name: string): string => `${collection}/${encodeURIComponent(name)}`;
 
 /** An entry as the screen showed it when its dialog was opened. */
 export interface Listed {
@@ -20,16 +20,17 @@ export interface Listed {
   readonly revision: string;
 }
 
-/** Returns a path whose request is refused if the entry has changed since it was listed, or is gone. */
-const ifUnchanged = (collection: Collection, { name, revision }: Listed, below = ''): string =>
-  `${at(collection, name)}${below}?${new URLSearchParams({ revision })}`;
+/** Names an entry in a request, which is refused if the entry has changed since it was listed, or is gone. */
+const ifUnchanged = ({ name, revision }: Listed) => ({ path: { name }, query: { revision } });
 
-/** The API would replace an entry of the same name. */
-async function newEntry(collection: Collection, name: string): Promise<string> {
-  const { [collection]: entries } = await get<Record<Collection, readonly { readonly name: string }[]>>(collection);
+/** Names a new entry in a request. The API would replace an entry of the same name. */
+function newEntry(entries: readonly Listed[], name: string) {
   if (entries.some((each) => each.name === name)) throw new ApiError(0, adminTexts().exists(name));
-  return at(collection, name);
+  return { path: { name } };
 }
+
+/** The value of a {@link RoleField}. */
+const roleIn = (field: (name: string) => string): UserRole => field('role') as UserRole;
 
 const NameField = () => (
   <label>
@@ -58,12 +59,12 @@ export function userTask(user?: User): Task {
       </>
     ),
     async run(field, show) {
-      const role = field('role') === user?.role ? undefined : field('role');
+      const role = field('role') === user?.role ? undefined : roleIn(field);
       const password = newPassword(field) || undefined;
       if (role === undefined && password === undefined) return;
       const body = { role, password, createOnly: user ? undefined : true };
-      const path = user ? ifUnchanged('users', user) : await newEntry('users', field('name'));
-      show(...(await put<Advised>(path, body)).advice);
+      const entry = user ? ifUnchanged(user) : newEntry((await ask(to('GET users'))).users, field('name'));
+      show(...(await ask(to('PUT users/{name}', { ...entry, body }))).advice);
     },
   };
 }
@@ -72,7 +73,7 @@ export const signOutTask = (user: User): Task => ({
   title: adminTexts().signOutTitle(user.name),
   detail: adminTexts().signOutDetail,
   verb: texts().page.signOut,
-  run: () => send('DELETE', ifUnchanged('users', user, '/sessions')),
+  run: () => send(to('DELETE users/{name}/sessions', ifUnchanged(user))),
 });
 
 export function removalTask(collection: Collection, entry: Listed): Task {
@@ -85,8 +86,8 @@ export function removalTask(collection: Collection, entry: Listed): Task {
     verb: collection === 'tokens' ? t.revoke : t.remove,
     isGrave: true,
     async run(_, show) {
-      const { advice = [] } = await remove<Partial<Advised>>(ifUnchanged(collection, entry));
-      show(...advice);
+      const answer = await ask(to(`DELETE ${collection}/{name}`, ifUnchanged(entry)));
+      if ('advice' in answer) show(...answer.advice);
     },
   };
 }
@@ -106,8 +107,8 @@ export function tokenTask(): Task {
       </>
     ),
     async run(field, show) {
-      const wanted = { name: field('name'), role: field('role'), expiresIn: field('lifetime') || undefined };
-      const { changed, token } = await post<CreatedToken>('tokens', wanted);
+      const wanted = { name: field('name'), role: roleIn(field), expiresIn: field('lifetime') || undefined };
+      const { changed, token } = await ask(to('POST tokens', { body: wanted }));
       if (!changed) throw new ApiError(0, t.exists(wanted.name));
       show(
         <>
@@ -137,8 +138,8 @@ export function secretTask(secret?: Listed): Task {
       </>
     ),
     async run(field, show) {
-      const path = secret ? ifUnchanged('secrets', secret) : await newEntry('secrets', field('name'));
-      show(...(await put<Advised>(path, { value: field('value') })).advice);
+      const entry = secret ? ifUnchanged(secret) : newEntry((await ask(to('GET secrets'))).secrets, field('name'));
+      show(...(await ask(to('PUT secrets/{name}', { ...entry, body: { value: field('value') } }))).advice);
     },
   };
 }
@@ -153,7 +154,7 @@ export function reportTask(): Task {
     fields: <Choice label={t.period} name="hours" options={periods} initial="24" />,
     async run(field, show) {
       const download = `nyx-report-${new Date().toISOString().replace(/[-:]|\.\d+/g, '')}.tar.gz`;
-      const response = await send('POST', 'report', { hours: Number(field('hours')) });
+      const response = await send(to('POST report', { body: { hours: Number(field('hours')) } }));
       const href = URL.createObjectURL(await response.blob());
       Object.assign(document.createElement('a'), { href, download }).click();
       setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_MS);

@@ -1,4 +1,5 @@
 /** Draws the fields of a form, each with its help and its problems. */
+import { to } from '@nyx/api/requests';
 import type { FieldProblem, InstalledAgents } from '@nyx/contract';
 import { useId, useState } from 'preact/hooks';
 import { ApiError } from '../session.ts';
@@ -26,7 +27,7 @@ interface ControlProperties extends Pick<FieldsProperties, 'agents'> {
 
 function AgentSearch({ field, common, agents, enter }: ControlProperties) {
   const t = formTexts();
-  const installed = useLoaded<InstalledAgents>('agents');
+  const installed = useLoaded(to('GET agents'));
   const [search, setSearch] = useState('');
   const names = installed === null || installed instanceof ApiError ? [] : installed[agents.kind];
   // An input method may produce full-width letters.

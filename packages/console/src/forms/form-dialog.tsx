@@ -1,17 +1,12 @@
 /** The dialog that adds, edits or removes an entry of the configuration: a form, then a preview, then the result. */
-import type {
-  AgentManual,
-  EditableEntries,
-  EntryChange,
-  EntryDraftAnswer,
-  FieldProblem,
-  StatusView,
-} from '@nyx/contract';
+
+import { to } from '@nyx/api/requests';
+import type { EditableEntries, EntryChange, EntryDraftAnswer, FieldProblem, StatusView } from '@nyx/contract';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { FormButton, type FormSubject, openForm } from '../parts/edit-buttons.tsx';
 import { Modal } from '../parts/modal.tsx';
 import { untilAnswered, useRemovalSignal } from '../parts/queries.ts';
-import { ApiError, get, post } from '../session.ts';
+import { ApiError, ask } from '../session.ts';
 import { formTexts } from '../texts/forms.ts';
 import { texts } from '../texts/index.ts';
 import { constraintForm } from './constraint-form.ts';
@@ -106,7 +101,7 @@ function useModel({ subject, status, entries }: StepProperties, inputs: Readonly
   const entry = all.find(({ id }) => id === subject.id);
   const constraint = entries.constraints.find(({ text }) => text === subject.id);
   const agent = entry ? agentOfEntry(entry) : inputs.agent;
-  const loaded = useLoaded<AgentManual>(agent ? `agents/${encodeURIComponent(agent)}` : null);
+  const loaded = useLoaded(agent ? to('GET agents/{id}', { path: { id: agent } }) : null);
   const manual = loaded instanceof ApiError ? null : loaded;
   const context = { entries, inputs, manual, nodes: status.nodes.map(({ name }) => name), t: formTexts() };
   const model =
@@ -145,7 +140,7 @@ async function draftOf(
     };
   try {
     const body = { base, change, secretKeys: Object.keys(passwords) };
-    const answer = await untilAnswered(() => post<EntryDraftAnswer>('configuration/draft', body, signal), signal);
+    const answer = await untilAnswered(() => ask(to('POST configuration/draft', { body }), signal), signal);
     if (answer instanceof ApiError) throw answer;
     const { problems, proposal } = answer;
     if (!proposal) return { problems };
@@ -278,8 +273,7 @@ export function FormDialog({ status }: { readonly status: StatusView }) {
   const t = formTexts();
   const [entries, setEntries] = useState<EditableEntries | ApiError | null>(null);
   const removal = useRemovalSignal();
-  const reload = () =>
-    untilAnswered(() => get<EditableEntries>('configuration/entries'), removal).then(setEntries, () => {});
+  const reload = () => untilAnswered(() => ask(to('GET configuration/entries')), removal).then(setEntries, () => {});
   useEffect(() => {
     void reload();
   }, []);

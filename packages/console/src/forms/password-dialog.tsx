@@ -1,7 +1,8 @@
 /** The dialog in which users of any role change their own password. */
-import type { Advised, CreatedSession } from '@nyx/api/client';
+
+import { to } from '@nyx/api/requests';
 import { isChangingPassword } from '../parts/top-bar.tsx';
-import { put, replaceSession } from '../session.ts';
+import { ask, replaceSession } from '../session.ts';
 import { adminTexts } from '../texts/admin.ts';
 import { texts } from '../texts/index.ts';
 import { NewPasswordFields, newPassword, type Task, TaskDialog } from './task-dialog.tsx';
@@ -22,7 +23,7 @@ export function PasswordDialog() {
       </>
     ),
     async run(field, show) {
-      const answer = put<CreatedSession & Advised>('session/password', { old: field('old'), new: newPassword(field) });
+      const answer = ask(to('PUT session/password', { body: { old: field('old'), new: newPassword(field) } }));
       await replaceSession(answer.then(({ advice: _, ...session }) => session));
       show(t.passwordChanged, ...(await answer).advice);
     },

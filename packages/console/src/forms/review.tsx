@@ -1,36 +1,33 @@
 /** The last step of every configuration change: its plan, its reason, its command, and then its result. */
+
 import type { CommandAnswer } from '@nyx/api/client';
-import type {
-  ConfigurationChange,
-  ConfigurationPlan,
-  EntryDifference,
-  FieldProblem,
-  SecretChange,
-} from '@nyx/contract';
+import { type ApiRequest, to } from '@nyx/api/requests';
+import type { ConfigurationChange, ConfigurationPlan, EntryDifference, FieldProblem } from '@nyx/contract';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { withReason } from '../model/acts.ts';
 import { PlanEffects } from '../parts/plan-effects.tsx';
 import { untilAnswered } from '../parts/queries.ts';
-import { ApiError, get, put } from '../session.ts';
+import { ApiError, ask } from '../session.ts';
 import { formTexts } from '../texts/forms.ts';
 import { texts } from '../texts/index.ts';
 
 export const asApiError = (error: unknown): ApiError =>
   error instanceof ApiError ? error : new ApiError(0, texts().page.failed);
 
-/** Returns the answer to `GET path`, or `null` while it loads. Only a change of `round` loads it again. */
-export function useLoaded<Answer>(path: string | null, round = 0): Answer | ApiError | null {
+/** Returns the answer to a GET request, or `null` while it loads. Only a change of `round` loads it again. */
+export function useLoaded<Answer>(request: ApiRequest<Answer> | null, round = 0): Answer | ApiError | null {
+  const path = request?.target;
   const [loaded, setLoaded] = useState<{ path: string; answer: Answer | ApiError } | null>(null);
   useEffect(() => {
-    if (path === null) return;
+    if (request === null) return;
     const own = new AbortController();
-    void untilAnswered(() => get<Answer>(path, own.signal), own.signal)
+    void untilAnswered(() => ask(request, own.signal), own.signal)
       .catch(asApiError)
-      .then((answer) => own.signal.aborted || setLoaded({ path, answer }));
+      .then((answer) => own.signal.aborted || setLoaded({ path: request.target, answer }));
     return () => own.abort();
   }, [path, round]);
-  return loaded?.path === path ? loaded.answer : null;
+  return loaded && loaded.path === path ? loaded.answer : null;
 }
 
 type Described = Pick<FieldProblem, 'message' | 'remedy'> & Partial<FieldProblem>;
@@ -156,10 +153,10 @@ export function ApplyForm(properties: ApplyProperties) {
     try {
       const missingSecrets: [string, string][] = [];
       for (const [name, value] of Object.entries(secrets))
-        for (const node of (await put<SecretChange>(`secrets/${name}`, { value })).missingOn)
+        for (const node of (await ask(to('PUT secrets/{name}', { path: { name }, body: { value } }))).missingOn)
           missingSecrets.push([name, node]);
-      const query = new URLSearchParams({ wait: 'settled', reason: reason.trim() });
-      onApplied({ ...(await put<CommandAnswer>(`configuration?${query}`, change)), missingSecrets });
+      const query = { wait: 'settled', reason: reason.trim() } as const;
+      onApplied({ ...(await ask(to('PUT configuration', { query, body: change }))), missingSecrets });
       setReason('');
     } catch (cause) {
       const failure = asApiError(cause);

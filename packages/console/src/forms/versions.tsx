@@ -1,12 +1,14 @@
 /** The configuration history: who changed what and why, and the dialog that restores a version. */
-import type { ConfigurationPlan, ConfigurationRevision, EntryDifference, RevisionWithDocument } from '@nyx/contract';
+
+import { to } from '@nyx/api/requests';
+import type { ConfigurationPlan, ConfigurationRevision, EntryDifference } from '@nyx/contract';
 import { useEffect, useState } from 'preact/hooks';
 import { minuteMs } from '../live.ts';
 import { Card } from '../parts/card.tsx';
 import { mayConfigure } from '../parts/edit-buttons.tsx';
 import { Modal } from '../parts/modal.tsx';
 import { untilAnswered, useRemovalSignal } from '../parts/queries.ts';
-import { ApiError, get, post } from '../session.ts';
+import { ApiError, ask } from '../session.ts';
 import { formTexts } from '../texts/forms.ts';
 import { texts } from '../texts/index.ts';
 import { moment } from '../texts/times.ts';
@@ -25,7 +27,7 @@ const PAGE_LENGTH = 8;
 const DIFFERENCES_MAX = 6;
 
 const documentAt = async (version: number): Promise<string> =>
-  (await get<RevisionWithDocument>(`configuration/versions/${version}`)).document;
+  (await ask(to('GET configuration/versions/{version}', { path: { version } }))).document;
 
 function Restore({ version, close }: { readonly version: number; readonly close: () => void }) {
   const origin = `nyxctl config rollback ${version}`;
@@ -36,7 +38,7 @@ function Restore({ version, close }: { readonly version: number; readonly close:
   useEffect(() => {
     const preview = async () => {
       const document = await documentAt(version);
-      return { document, plan: await post<ConfigurationPlan>('configuration/plan', { document, origin }, removal) };
+      return { document, plan: await ask(to('POST configuration/plan', { body: { document, origin } }), removal) };
     };
     untilAnswered(preview, removal)
       .then((answer) => (answer instanceof ApiError ? setError(answer) : setDraft(answer)))
@@ -61,8 +63,8 @@ function Restore({ version, close }: { readonly version: number; readonly close:
 function useDifferences(versions: readonly number[]) {
   const [known, setKnown] = useState<Readonly<Record<number, readonly EntryDifference[] | ApiError>>>({});
   const next = versions.find((version) => !(version in known));
-  const loaded = useLoaded<{ changes: EntryDifference[] }>(
-    next === undefined ? null : `configuration/versions/${next}/changes`,
+  const loaded = useLoaded(
+    next === undefined ? null : to('GET configuration/versions/{version}/changes', { path: { version: next } }),
   );
   useEffect(() => {
     if (next !== undefined && loaded !== null)
@@ -99,7 +101,7 @@ const VersionLine = ({ revision: { version, by, at, reason }, differences }: Lin
 
 /** Lists who changed what in the file after version `since`. */
 export function VersionsSince({ since, current }: { readonly since: number; readonly current: number }) {
-  const loaded = useLoaded<{ versions: ConfigurationRevision[] }>('configuration/versions', current);
+  const loaded = useLoaded(to('GET configuration/versions'), current);
   const later =
     loaded === null || loaded instanceof ApiError ? [] : loaded.versions.filter(({ version }) => version > since);
   const differences = useDifferences(later.map(({ version }) => version));
@@ -115,7 +117,7 @@ export function VersionsSince({ since, current }: { readonly since: number; read
 
 export function Versions({ current, take }: { readonly current: number; readonly take: (document: string) => void }) {
   const t = { ...texts().configuration, ...formTexts() };
-  const loaded = useLoaded<{ versions: ConfigurationRevision[] }>('configuration/versions', current);
+  const loaded = useLoaded(to('GET configuration/versions'), current);
   const all = loaded === null || loaded instanceof ApiError ? [] : loaded.versions;
   const [length, setLength] = useState(PAGE_LENGTH);
   const [restored, setRestored] = useState<number | null>(null);

@@ -2,6 +2,8 @@
  * The actions that an operator can take in the console, each with its API request, its dry run and its `nyxctl`
  * command.
  */
+import type { CommandAnswer } from '@nyx/api/client';
+import { type ApiRequest, to } from '@nyx/api/requests';
 import type { HealthProblem, PlannedCommand, StepAction, UserRole } from '@nyx/contract';
 import { needsAdministrator } from '@nyx/contract/problem-kinds';
 import { shellWord } from '@nyx/foundation/printable';
@@ -40,9 +42,7 @@ export interface Act {
   /** The form to offer if the manager objects that a service would stop, or that data could be lost. */
   readonly forced?: Act | null;
   readonly needsAdministrator?: boolean;
-  readonly method: 'POST' | 'DELETE';
-  readonly path: string;
-  readonly body: unknown;
+  readonly request: ApiRequest<CommandAnswer>;
   /** The equivalent `nyxctl` command. */
   readonly command: string;
 }
@@ -55,17 +55,13 @@ export const isPermitted = (act: Act, role: UserRole | undefined): boolean =>
 export const withReason = (command: string, reason: string): string =>
   reason.trim() === '' ? command : `${command} --reason=${shellWord(reason.trim())}`;
 
-const at = (collection: 'nodes' | 'resources', name: string, verb: string): string =>
-  `${collection}/${encodeURIComponent(name)}/${verb}`;
-
-type Rest = Pick<Act, 'planned' | 'path' | 'body' | 'command'> &
-  Partial<Pick<Act, 'to' | 'method' | 'group' | 'forced' | 'needsAdministrator'>>;
+type Rest = Pick<Act, 'planned' | 'request' | 'command'> &
+  Partial<Pick<Act, 'to' | 'group' | 'forced' | 'needsAdministrator'>>;
 const act = (name: Act['name'], weight: Weight, target: string, rest: Rest): Act => ({
   name,
   weight,
   target,
   to: null,
-  method: 'POST',
   ...rest,
 });
 
@@ -74,45 +70,39 @@ export const ACTS = {
     act('standby', stopServices ? 'grave' : 'moving', node, {
       planned: { type: 'standby', nodes: [node], stopServices },
       forced: stopServices ? null : ACTS.standby(node, true),
-      path: at('nodes', node, 'standby'),
-      body: { stopServices },
+      request: to('POST nodes/{name}/standby', { path: { name: node }, body: { stopServices } }),
       command: `nyxctl standby ${node}${stopServices ? ' --yes' : ''}`,
     }),
   unstandby: (node: string): Act =>
     act('unstandby', 'light', node, {
       planned: { type: 'unstandby', nodes: [node] },
-      path: at('nodes', node, 'unstandby'),
-      body: undefined,
+      request: to('POST nodes/{name}/unstandby', { path: { name: node } }),
       command: `nyxctl unstandby ${node}`,
     }),
-  move: (resource: string, to: string): Act =>
+  move: (resource: string, node: string): Act =>
     act('move', 'moving', resource, {
-      to,
-      planned: { type: 'move', resource, node: to },
-      path: at('resources', resource, 'move'),
-      body: { node: to },
-      command: `nyxctl move ${resource} ${to}`,
+      to: node,
+      planned: { type: 'move', resource, node },
+      request: to('POST resources/{id}/move', { path: { id: resource }, body: { node } }),
+      command: `nyxctl move ${resource} ${node}`,
     }),
   restart: (resource: string): Act =>
     act('restart', 'moving', resource, {
       planned: { type: 'restart', resource },
-      path: at('resources', resource, 'restart'),
-      body: undefined,
+      request: to('POST resources/{id}/restart', { path: { id: resource } }),
       command: `nyxctl restart ${resource}`,
     }),
   stop: (resource: string, group: string | null): Act =>
     act('stop', 'grave', resource, {
       planned: { type: 'stop', resource },
       group,
-      path: at('resources', resource, 'stop'),
-      body: undefined,
+      request: to('POST resources/{id}/stop', { path: { id: resource } }),
       command: `nyxctl stop ${resource}`,
     }),
   start: (resource: string): Act =>
     act('start', 'light', resource, {
       planned: { type: 'start', resource },
-      path: at('resources', resource, 'start'),
-      body: undefined,
+      request: to('POST resources/{id}/start', { path: { id: resource } }),
       command: `nyxctl start ${resource}`,
     }),
   /** Clears the failures of a resource, or all failures if `resource` is empty. */
@@ -120,8 +110,10 @@ export const ACTS = {
     act('cleanup', acceptDataLoss ? 'grave' : 'light', resource, {
       planned: { type: 'cleanup', resource: resource || null, node, ...(acceptDataLoss && { acceptDataLoss }) },
       forced: acceptDataLoss ? null : ACTS.cleanup(resource, node, true),
-      path: resource === '' ? 'cleanup' : at('resources', resource, 'cleanup'),
-      body: acceptDataLoss ? { node, acceptDataLoss } : node === null ? undefined : { node },
+      request:
+        resource === ''
+          ? to('POST cleanup', { body: { node, acceptDataLoss } })
+          : to('POST resources/{id}/cleanup', { path: { id: resource }, body: { node, acceptDataLoss } }),
       command: ['nyxctl cleanup', resource, node && `--node ${node}`, acceptDataLoss && '--yes']
         .filter(Boolean)
         .join(' '),
@@ -135,48 +127,41 @@ export const ACTS = {
         nodes: kind === 'nodes' ? [target] : [],
         resources: kind === 'resources' ? [target] : [],
       },
-      path: 'maintenance',
-      body: { on, ...(kind === null ? {} : { [kind]: [target] }) },
+      request: to('POST maintenance', { body: { on, ...(kind === null ? {} : { [kind]: [target] }) } }),
       command: `nyxctl maintenance ${on ? 'on' : 'off'}${target === '' ? '' : ` ${target}`}`,
     }),
   fence: (node: string): Act =>
     act('fence', 'grave', node, {
       needsAdministrator: true,
       planned: { type: 'fence', node, confirm: node },
-      path: at('nodes', node, 'fence'),
-      body: { confirm: node },
+      request: to('POST nodes/{name}/fence', { path: { name: node }, body: { confirm: node } }),
       command: `nyxctl node fence ${node} --confirm=${node}`,
     }),
   powerOn: (node: string): Act =>
     act('power-on', 'light', node, {
       needsAdministrator: true,
       planned: { type: 'power-on', node },
-      path: at('nodes', node, 'power-on'),
-      body: undefined,
+      request: to('POST nodes/{name}/power-on', { path: { name: node } }),
       command: `nyxctl node power-on ${node}`,
     }),
   confirmOff: (...nodes: string[]): Act =>
     act('confirm-off', 'grave', nodes.join(), {
       needsAdministrator: true,
       planned: { type: 'recover', confirm: nodes },
-      path: 'recovery',
-      body: { confirm: nodes },
+      request: to('POST recovery', { body: { confirm: nodes } }),
       command: `nyxctl recover --confirm=${nodes.join()}`,
     }),
   acknowledge: ({ id, summary }: HealthProblem): Act =>
     act('acknowledge', 'light', summary, {
       needsAdministrator: needsAdministrator({ id }),
       planned: null,
-      path: `acknowledgments/${encodeURIComponent(id)}`,
-      body: undefined,
+      request: to('POST acknowledgments/{id}', { path: { id } }),
       command: `nyxctl ack ${shellWord(id)}`,
     }),
   unacknowledge: ({ id, summary }: HealthProblem): Act =>
     act('unacknowledge', 'light', summary, {
       planned: null,
-      method: 'DELETE',
-      path: `acknowledgments/${encodeURIComponent(id)}`,
-      body: undefined,
+      request: to('DELETE acknowledgments/{id}', { path: { id } }),
       command: `nyxctl unack ${shellWord(id)}`,
     }),
 } as const;

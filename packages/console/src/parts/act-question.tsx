@@ -2,12 +2,13 @@
  * The confirmation dialog for an action, with a preview of its effects or the reason why it would be refused. The most
  * disruptive actions require typing the target's name. Cancel has the initial keyboard focus.
  */
-import type { CommandAnswer } from '@nyx/api/client';
-import type { CommandPlan, CommandRefusals } from '@nyx/contract';
+
+import { to, withQuery } from '@nyx/api/requests';
+import type { CommandRefusals, PlannedCommand } from '@nyx/contract';
 import { useState } from 'preact/hooks';
 import { liveStatus } from '../live.ts';
 import { type Act, withReason } from '../model/acts.ts';
-import { ApiError, post, send } from '../session.ts';
+import { ApiError, ask } from '../session.ts';
 import { texts } from '../texts/index.ts';
 import { Modal } from './modal.tsx';
 import { AddressWarning, FencingWarning } from './own-address.tsx';
@@ -25,8 +26,8 @@ function WithoutPreview({ act, error }: { readonly act: Act; readonly error?: Ap
   );
 }
 
-function Consequences({ act }: { readonly act: Act }) {
-  const plan = useQuery(act.command, (signal) => post<CommandPlan>('plan', act.planned, signal));
+function Consequences({ act, planned }: { readonly act: Act; readonly planned: PlannedCommand }) {
+  const plan = useQuery(act.command, (signal) => ask(to('POST plan', { body: planned }), signal));
   if (plan === null || plan instanceof ApiError) return <WithoutPreview act={act} error={plan} />;
   return <PlanEffects {...plan} />;
 }
@@ -48,13 +49,10 @@ async function check(act: Act): Promise<Checked> {
 }
 
 /** A failed power-on changes nothing on the Cluster screen, so its dialog waits for the result. */
-async function submit({ name, method, path, body }: Act, reason: string): Promise<unknown> {
-  const query = new URLSearchParams(reason === '' ? {} : { reason });
-  if (name !== 'power-on') return send(method, query.size > 0 ? `${path}?${query}` : path, body);
-  query.set('wait', 'settled');
-  const { outcome } = await post<CommandAnswer>(`${path}?${query}`, body);
+async function submit({ name, request }: Act, reason: string): Promise<void> {
+  const wait = name === 'power-on' ? 'settled' : undefined;
+  const { outcome } = await ask(withQuery(request, { wait, reason: reason || undefined }));
   if (outcome?.errors.length) throw new ApiError(200, outcome.errors.map(({ message }) => message).join(' '));
-  return outcome;
 }
 
 function Form({
@@ -76,7 +74,7 @@ function Form({
   // A running or failed power-on is itself a reason to refuse the next one.
   const error = state === 'asked' ? refusal : state instanceof ApiError && state;
   // The dry run cannot know what a host will run once it has booted.
-  const hasPreview = act.planned !== null && act.name !== 'power-on' && !refusal;
+  const planned = act.name === 'power-on' || refusal ? null : act.planned;
   const carryOut = (event: Event): void => {
     event.preventDefault();
     if (!mayGo) return;
@@ -88,7 +86,7 @@ function Form({
       <p>{t.ask.detail(act)}</p>
       {warning && <p class="refusal">{warning}</p>}
       {act.name === 'fence' && <FencingWarning node={act.target} />}
-      {isChecked ? hasPreview && <Consequences act={act} /> : <WithoutPreview act={act} />}
+      {isChecked ? planned && <Consequences act={act} planned={planned} /> : <WithoutPreview act={act} />}
       {act.weight === 'grave' ? (
         <label>
           {t.ask.type(word)}

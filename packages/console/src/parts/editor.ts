@@ -19,10 +19,11 @@ import {
   lineNumbers,
 } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
+import { to } from '@nyx/api/requests';
 import type { ConfigurationProblem } from '@nyx/contract';
 import { withoutCommandMarks } from '@nyx/foundation/commands';
 import { type OfferSources, offersAt } from '../model/completion.ts';
-import { get } from '../session.ts';
+import { ask } from '../session.ts';
 import { texts } from '../texts/index.ts';
 
 export interface Editor {
@@ -37,8 +38,8 @@ export interface Editor {
 
 const SOURCES: OfferSources = {
   schema: async () => (await fetch('/schema.json')).json(),
-  agents: () => get('agents'),
-  manualOf: (agent) => get(`agents/${encodeURIComponent(agent)}`),
+  agents: () => ask(to('GET agents')),
+  manualOf: (id) => ask(to('GET agents/{id}', { path: { id } })),
 };
 
 /** After this time, the comparison of two very different texts becomes coarse instead of blocking the page. */

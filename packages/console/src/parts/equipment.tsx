@@ -1,22 +1,24 @@
 /** The Health screen's cards for fence devices, the witness, alert recipients and host checks. */
-import type { AlertRecipientSummary, Examination, StatusView, TestReport, WitnessStatus } from '@nyx/contract';
+
+import { type ApiRequest, to } from '@nyx/api/requests';
+import type { StatusView, TestReport, WitnessStatus } from '@nyx/contract';
 import { useState } from 'preact/hooks';
 import { witnessTone } from '../model/witness.ts';
-import { post, session } from '../session.ts';
+import { ask, session } from '../session.ts';
 import { texts } from '../texts/index.ts';
 import { duration } from '../texts/times.ts';
 import { Card, CardRow } from './card.tsx';
 import { useLatest } from './latest.ts';
 
-/** Returns a button that sends a POST request to `path`, together with the response or the error message. */
-function useTrial<Answer>(path: string, words: string, isMain = false) {
+/** Returns a button that sends the request, together with the response or the error message. */
+function useTrial<Answer>(request: ApiRequest<Answer>, words: string, isMain = false) {
   const [isRunning, setRunning] = useState(false);
   const [outcome, setOutcome] = useState<{ readonly answer?: Answer; readonly refusal?: string }>({});
   const run = async (): Promise<void> => {
     if (isRunning) return;
     setRunning(true);
     setOutcome({});
-    await post<Answer>(path).then(
+    await ask(request).then(
       (answer) => setOutcome({ answer }),
       (error: Error) => setOutcome({ refusal: error.message }),
     );
@@ -34,15 +36,15 @@ function useTrial<Answer>(path: string, words: string, isMain = false) {
 
 /** A button that runs a test, followed by its result. */
 export function TestNow({
-  path,
+  request,
   words,
   isMain,
 }: {
-  readonly path: string;
+  readonly request: ApiRequest<TestReport>;
   readonly words: string;
   readonly isMain?: boolean;
 }) {
-  const { button, refusal, answer } = useTrial<TestReport>(path, words, isMain);
+  const { button, refusal, answer } = useTrial(request, words, isMain);
   return (
     <>
       {button}
@@ -73,7 +75,7 @@ export function DeviceCard({ status }: { readonly status: StatusView }) {
           )}
         >
           <span data-tone={TONE_OF_DEVICE[state]}>{t.deviceStates[state]}</span>
-          <TestNow path={`fence-devices/${encodeURIComponent(id)}/test`} words={t.testNow} />
+          <TestNow request={to('POST fence-devices/{id}/test', { path: { id } })} words={t.testNow} />
         </CardRow>
       ))}
     </Card>
@@ -114,9 +116,9 @@ export function AlertCard() {
   const t = texts().health;
   return (
     <Card title={t.alerts} command="nyxctl alert test" empty={t.noAlerts}>
-      {useLatest<{ alerts: readonly AlertRecipientSummary[] }>('alerts')?.alerts.map(({ id, to, events }) => (
-        <CardRow key={id} name={id} detail={`${to} · ${events.join(', ')}`}>
-          <TestNow path={`alerts/${encodeURIComponent(id)}/test`} words={t.sendTest} />
+      {useLatest(to('GET alerts'))?.alerts.map(({ id, to: recipient, events }) => (
+        <CardRow key={id} name={id} detail={`${recipient} · ${events.join(', ')}`}>
+          <TestNow request={to('POST alerts/{id}/test', { path: { id } })} words={t.sendTest} />
         </CardRow>
       ))}
     </Card>
@@ -127,7 +129,7 @@ const TONE_OF_FINDING = { fault: 'bad', warning: 'warn', hint: 'none' } as const
 
 export function HostCard() {
   const t = texts().health;
-  const { button, refusal, answer } = useTrial<Examination>('doctor', t.examine);
+  const { button, refusal, answer } = useTrial(to('POST doctor'), t.examine);
   const row = (
     <CardRow name={t.everyHost} detail={t.examined}>
       {button}

@@ -1,5 +1,6 @@
 /** The content of an opened incident card: the timeline, the steps, and on request every event. */
 
+import { to } from '@nyx/api/requests';
 import type { Incident, IncidentDetail, IncidentStep } from '@nyx/contract';
 import { withoutCommandMarks } from '@nyx/foundation/commands';
 import { useState } from 'preact/hooks';
@@ -29,7 +30,7 @@ export function IncidentBody({ incident }: { readonly incident: Incident }) {
   const t = historyTexts();
   const [isWhole, setWhole] = useState(false);
   const [isCopied, setCopied] = useState(false);
-  const detail = useLatest<IncidentDetail>(`incidents/${incident.id}`, undefined, incident.eventCount);
+  const detail = useLatest(to('GET incidents/{id}', { path: { id: incident.id } }), undefined, incident.eventCount);
   if (detail === null) return <p class="muted">{texts().page.loading}</p>;
   const { steps, events, phases } = detail;
   const levels = new Map(steps.map(({ message, level }) => [message, level]));

@@ -1,5 +1,6 @@
 /** The card of one incident: its cause and outcome, and when opened its timeline and events. */
-import type { Incident, IncidentQuery } from '@nyx/contract';
+import { type InputsOf, to } from '@nyx/api/requests';
+import type { Incident } from '@nyx/contract';
 import type { ComponentType } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { historyVersion, minuteMs } from '../live.ts';
@@ -8,12 +9,9 @@ import { moment } from '../texts/times.ts';
 import { outcomeText, StepText, TONE_OF_LEVEL } from './incident-text.tsx';
 import { useLatest } from './latest.ts';
 
-/** Returns the matching incidents and keeps them current; `null` while they load. Empty filters are ignored. */
-export function useIncidents(query: { readonly [Key in keyof IncidentQuery]?: string | number | undefined }) {
-  const given = Object.entries(query).flatMap(([name, value]) => (value ? [[name, String(value)]] : []));
-  const path = `incidents?${new URLSearchParams(given)}`;
-  return useLatest<{ incidents: readonly Incident[] }>(path, undefined, historyVersion.value)?.incidents ?? null;
-}
+/** Returns the matching incidents and keeps them current; `null` while they load. */
+export const useIncidents = (query: NonNullable<InputsOf<'GET incidents'>['query']>): readonly Incident[] | null =>
+  useLatest(to('GET incidents', { query }), undefined, historyVersion.value)?.incidents ?? null;
 
 export function IncidentCard({ incident, isOpen = false }: { readonly incident: Incident; readonly isOpen?: boolean }) {
   const [isExpanded, setExpanded] = useState(isOpen);

@@ -1,9 +1,11 @@
 /** While quorum or a node is lost, polls the status of the other nodes and shows where their views differ. */
+
 import type { PeerView } from '@nyx/api/client';
+import { to } from '@nyx/api/requests';
 import type { StatusView } from '@nyx/contract';
 import { useEffect, useState } from 'preact/hooks';
 import { disagreementsOf } from '../model/disagreements.ts';
-import { get } from '../session.ts';
+import { ask } from '../session.ts';
 import { texts } from '../texts/index.ts';
 
 const ASK_EVERY_MS = 5000;
@@ -14,13 +16,13 @@ function useViews(isWanted: boolean): readonly PeerView[] {
     setViews([]);
     if (!isWanted) return;
     const own = new AbortController();
-    const ask = (): void =>
-      void get<{ views: readonly PeerView[] }>('views', own.signal).then(
+    const load = (): void =>
+      void ask(to('GET views'), own.signal).then(
         (answer) => setViews(answer.views),
         () => {},
       );
-    ask();
-    const timer = setInterval(ask, ASK_EVERY_MS);
+    load();
+    const timer = setInterval(load, ASK_EVERY_MS);
     return () => {
       clearInterval(timer);
       own.abort();

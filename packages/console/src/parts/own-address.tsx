@@ -1,5 +1,7 @@
 /** The warnings before an action removes this page's address, and the banner afterward. Both link to the nodes. */
+
 import type { NodeAddresses } from '@nyx/api/client';
+import { to } from '@nyx/api/requests';
 import type { StatusView } from '@nyx/contract';
 import { signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
@@ -52,7 +54,7 @@ export const FencingWarning = ({ node }: { readonly node: string }) =>
 export function StaleBanner({ status: { seenBy } }: { readonly status: StatusView }) {
   const t = texts().old;
   // Fetch the addresses in advance, while the node still responds.
-  const latest = useLatest<{ nodes: readonly NodeAddresses[] }>('addresses', ASK_EVERY_MS)?.nodes ?? null;
+  const latest = useLatest(to('GET addresses'), ASK_EVERY_MS)?.nodes ?? null;
   useEffect(() => {
     reported.value = latest;
   }, [latest]);

@@ -1,9 +1,11 @@
 /** Requests whose answers depend on the cluster state, and are repeated when it changes. */
+
+import { to } from '@nyx/api/requests';
 import type { CommandRefusals, PlannedCommand } from '@nyx/contract';
 import { computed } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
 import { liveStatus } from '../live.ts';
-import { ApiError, post } from '../session.ts';
+import { ApiError, ask } from '../session.ts';
 
 const RETRY_MS = 1000;
 /** The API's limit of commands in one check. */
@@ -22,13 +24,13 @@ export const stateRevision = computed(() => {
  * not respond: a phone that switches networks loses its pending requests.
  */
 export async function untilAnswered<Answer>(
-  ask: () => Promise<Answer>,
+  attempt: () => Promise<Answer>,
   signal: AbortSignal,
 ): Promise<Answer | ApiError> {
   for (;;) {
     signal.throwIfAborted();
     try {
-      return await ask();
+      return await attempt();
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;
       if (error.status !== 0 && error.status !== 429) return error;
@@ -45,11 +47,14 @@ export function useRemovalSignal(): AbortSignal {
 }
 
 /** Returns the latest answer to the question that `key` identifies, or `null` before the first. */
-export function useQuery<Answer>(key: string, ask: (signal: AbortSignal) => Promise<Answer>): Answer | ApiError | null {
+export function useQuery<Answer>(
+  key: string,
+  load: (signal: AbortSignal) => Promise<Answer>,
+): Answer | ApiError | null {
   const [latest, setLatest] = useState<{ key: string; answer: Answer | ApiError } | null>(null);
   useEffect(() => {
     const own = new AbortController();
-    untilAnswered(() => ask(own.signal), own.signal).then(
+    untilAnswered(() => load(own.signal), own.signal).then(
       (answer) => own.signal.aborted || setLatest({ key, answer }),
       () => {},
     );
@@ -67,7 +72,7 @@ export async function checkCommand(command: PlannedCommand | null): Promise<Comm
     const commands: PlannedCommand[] = [];
     const answer = Promise.resolve().then(() => {
       batch = null;
-      return post<{ refusals: CommandRefusals }>('plan/refusals', { commands }).then(({ refusals }) => refusals);
+      return ask(to('POST plan/refusals', { body: { commands } })).then(({ refusals }) => refusals);
     });
     batch = { commands, answer };
   }

@@ -2,6 +2,7 @@
  * The dialog for a failover that waits for absent nodes. Like `nyxctl recover`, it shows the evidence first, and the
  * confirmation that overrides fencing last.
  */
+import { to } from '@nyx/api/requests';
 import type { Recovery, StatusView, UnconfirmedNode } from '@nyx/contract';
 import { minuteMs } from '../live.ts';
 import { ACTS } from '../model/acts.ts';
@@ -65,7 +66,12 @@ function Choices({ status, recovery }: { readonly status: StatusView; readonly r
         <p>{t.safeDetail}</p>
         <div class="acts">
           {devices.map(({ id }) => (
-            <TestNow key={id} path={`fence-devices/${encodeURIComponent(id)}/test`} words={t.test(id)} isMain />
+            <TestNow
+              key={id}
+              request={to('POST fence-devices/{id}/test', { path: { id } })}
+              words={t.test(id)}
+              isMain
+            />
           ))}
           {names.map((name) => (
             <ActButton key={name} act={ACTS.fence(name)} words={t.fence(name)} />
@@ -87,7 +93,7 @@ function Choices({ status, recovery }: { readonly status: StatusView; readonly r
 
 export function RecoveryDialog({ status }: { readonly status: StatusView }) {
   const t = recoveryTexts();
-  const recovery = useLatest<Recovery>('recovery', PROBE_INTERVAL_MS);
+  const recovery = useLatest(to('GET recovery'), PROBE_INTERVAL_MS);
   const onClose = (): void => {
     isRecovering.value = false;
   };

@@ -1,5 +1,7 @@
 /** The panel of a primitive, group or clone: its actions, and the details that `nyxctl resource show` prints. */
-import type { FailureDetection, ResourceDetails, ResourceLogListing, ResourceStatus, StatusView } from '@nyx/contract';
+
+import { to } from '@nyx/api/requests';
+import type { FailureDetection, ResourceDetails, ResourceStatus, StatusView } from '@nyx/contract';
 import { type ComponentChildren, Fragment } from 'preact';
 import { useState } from 'preact/hooks';
 import { minuteMs } from '../live.ts';
@@ -7,7 +9,7 @@ import { ACTS, type Act } from '../model/acts.ts';
 import { failCountOn, presencesOf } from '../model/placement.ts';
 import { toneOfService } from '../model/service-rows.ts';
 import { panelAddress, place } from '../place.ts';
-import { ApiError, get, session } from '../session.ts';
+import { ApiError, ask, session } from '../session.ts';
 import { detailTexts } from '../texts/details.ts';
 import { texts } from '../texts/index.ts';
 import { duration, moment } from '../texts/times.ts';
@@ -176,8 +178,8 @@ const settingRows = (settings: object, parent = ''): ComponentChildren =>
   });
 
 function AgentOutput({ id }: { readonly id: string }) {
-  const path = `resources/${encodeURIComponent(id)}/logs?lines=${OUTPUT_LINES}`;
-  const log = useQuery(path, (signal) => get<ResourceLogListing>(path, signal));
+  const request = to('GET resources/{id}/logs', { path: { id }, query: { lines: OUTPUT_LINES } });
+  const log = useQuery(id, (signal) => ask(request, signal));
   if (log === null || log instanceof ApiError) return <p class="muted">{log?.message ?? texts().page.loading}</p>;
   const lines = log.lines.map(({ at, node, resource, action, level, message }) => ({
     at,
@@ -199,7 +201,7 @@ function detectionWords(detection: FailureDetection): string {
 
 function Details({ id, members }: Subject) {
   const t = detailTexts();
-  const details = useQuery(id, (signal) => get<ResourceDetails>(`resources/${encodeURIComponent(id)}`, signal));
+  const details = useQuery(id, (signal) => ask(to('GET resources/{id}', { path: { id } }), signal));
   if (details === null || details instanceof ApiError)
     return <p class="muted">{details?.message ?? texts().page.loading}</p>;
   const detection = members.find((each) => each.id === id)?.detection;

@@ -1,5 +1,7 @@
 /** The Admin screen: users, tokens, secrets, the audit trail and the support report. */
+
 import type { TokenSummary } from '@nyx/api/client';
+import { type ApiRequest, to } from '@nyx/api/requests';
 import type { SecretSummary, User } from '@nyx/contract';
 import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
@@ -102,14 +104,15 @@ function secretRow(secret: SecretSummary & Listed) {
   );
 }
 
-interface ListProperties<Entry> {
+interface ListProperties<Answer> {
   readonly kind: 'user' | 'token' | 'secret';
-  readonly row: (entry: Entry) => ComponentChildren;
+  readonly request: ApiRequest<Answer>;
+  readonly rows: (answer: Answer) => readonly ComponentChildren[];
   readonly add: Task;
 }
 
-function List<Entry>({ kind, row, add }: ListProperties<Entry>) {
-  const entries = useLatest<Record<string, readonly Entry[]>>(`${kind}s`, undefined, round.value)?.[`${kind}s`] ?? null;
+function List<Answer>({ kind, request, rows, add }: ListProperties<Answer>) {
+  const answer = useLatest(request, undefined, round.value);
   const last = (
     <li key="">
       <TaskButton task={add} words={add.title} />
@@ -117,7 +120,7 @@ function List<Entry>({ kind, row, add }: ListProperties<Entry>) {
   );
   return (
     <Card title={adminTexts()[`${kind}s`]} command={`nyxctl ${kind} list`} empty="">
-      {entries ? [...entries.map(row), last] : undefined}
+      {answer ? [...rows(answer), last] : undefined}
     </Card>
   );
 }
@@ -133,10 +136,15 @@ export function AdminScreen() {
         <TaskButton task={reportTask()} />
       </header>
       <div class="cards admin">
-        <List kind="user" row={userRow} add={userTask()} />
+        <List kind="user" request={to('GET users')} rows={({ users }) => users.map(userRow)} add={userTask()} />
         <div>
-          <List kind="token" row={tokenRow} add={tokenTask()} />
-          <List kind="secret" row={secretRow} add={secretTask()} />
+          <List kind="token" request={to('GET tokens')} rows={({ tokens }) => tokens.map(tokenRow)} add={tokenTask()} />
+          <List
+            kind="secret"
+            request={to('GET secrets')}
+            rows={({ secrets }) => secrets.map(secretRow)}
+            add={secretTask()}
+          />
         </div>
         <AuditTrail round={round.value} />
       </div>

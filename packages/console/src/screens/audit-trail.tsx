@@ -1,4 +1,5 @@
 /** The audit trail on the Admin screen. It is not polled, because each query is itself recorded. */
+import { type InputsOf, to } from '@nyx/api/requests';
 import type { AuditListing, AuditRecord } from '@nyx/contract';
 import { useState } from 'preact/hooks';
 import { Pending, useLoaded } from '../forms/review.tsx';
@@ -11,6 +12,8 @@ import { moment, secondsOf } from '../texts/times.ts';
 
 const LIMIT = { first: 20, factor: 5, max: 1000 };
 const TONES: Readonly<Record<string, string>> = { ok: 'good', unchanged: 'none', started: 'warn' };
+
+type Filters = InputsOf<'GET audit'>['query'];
 
 function Row({ at, node, user, credential, address, action, object, result, count }: AuditRecord) {
   const t = adminTexts();
@@ -56,17 +59,21 @@ function Records({ records, missingNodes }: AuditListing) {
 /** A change of `round` loads the records again. */
 export function AuditTrail({ round }: { readonly round: number }) {
   const t = adminTexts();
-  const [search, setSearch] = useState({ filters: [] as string[][], limit: LIMIT.first, count: 0 });
+  const [search, setSearch] = useState<{ filters: Filters; limit: number; count: number }>({
+    filters: {},
+    limit: LIMIT.first,
+    count: 0,
+  });
   const { filters, limit, count } = search;
-  const listing = useLoaded<AuditListing>(
-    `audit?${new URLSearchParams([...filters, ['limit', String(limit)]])}`,
-    round + count,
-  );
+  const listing = useLoaded(to('GET audit', { query: { ...filters, limit } }), round + count);
   const filter = (event: Event): void => {
     const field = submitted(event);
-    const until = field('until') && new Date(field('until')).toISOString();
-    const given = Object.entries({ user: field('user').trim(), failed: field('failed'), until });
-    setSearch({ filters: given.filter(([, value]) => value !== ''), limit: LIMIT.first, count: count + 1 });
+    const given = {
+      user: field('user').trim() || undefined,
+      failed: field('failed') === '' ? undefined : true,
+      until: field('until') === '' ? undefined : new Date(field('until')).toISOString(),
+    };
+    setSearch({ filters: given, limit: LIMIT.first, count: count + 1 });
   };
   const showMore = (): void => setSearch({ ...search, limit: Math.min(limit * LIMIT.factor, LIMIT.max) });
   const isLoaded = listing !== null && !(listing instanceof ApiError);

@@ -2,8 +2,10 @@
  * The Configuration screen: an editor that shows a draft's validation errors, its diff against the current
  * configuration, and the actions that it would cause. Nothing changes until the draft is applied.
  */
+
 import type { CurrentConfiguration } from '@nyx/api/client';
-import type { ConfigurationPlan, EditableEntries, StatusView } from '@nyx/contract';
+import { to } from '@nyx/api/requests';
+import type { ConfigurationPlan, StatusView } from '@nyx/contract';
 import { printable } from '@nyx/foundation/printable';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { type Draft, editDraft, markSent, ownDraft, rebaseDraft } from '../draft.ts';
@@ -13,7 +15,7 @@ import { Versions, VersionsSince } from '../forms/versions.tsx';
 import { FormButton, mayConfigure } from '../parts/edit-buttons.tsx';
 import { type Editor, openEditor } from '../parts/editor.ts';
 import { untilAnswered } from '../parts/queries.ts';
-import { ApiError, post } from '../session.ts';
+import { ApiError, ask } from '../session.ts';
 import { formTexts } from '../texts/forms.ts';
 import { texts } from '../texts/index.ts';
 
@@ -35,8 +37,8 @@ function usePlan(
     if (draft === undefined) return;
     const own = new AbortController();
     const timer = setTimeout(() => {
-      const ask = () => post<ConfigurationPlan>('configuration/plan', { document: draft, origin: ORIGIN }, own.signal);
-      untilAnswered(ask, own.signal).then(setPlan, () => {});
+      const request = to('POST configuration/plan', { body: { document: draft, origin: ORIGIN } });
+      untilAnswered(() => ask(request, own.signal), own.signal).then(setPlan, () => {});
     }, PAUSE_MS);
     return () => {
       clearTimeout(timer);
@@ -157,7 +159,7 @@ function useEditor(current: CurrentConfiguration | null) {
 /** Returns the current configuration, with the line endings of the editor. */
 function useCurrent(version: number): CurrentConfiguration | null {
   const [current, setCurrent] = useState<CurrentConfiguration | null>(null);
-  const loaded = useLoaded<CurrentConfiguration>('configuration', version);
+  const loaded = useLoaded(to('GET configuration'), version);
   useEffect(() => {
     if (loaded === null || loaded instanceof ApiError) return;
     setCurrent({ ...loaded, document: loaded.document.replaceAll(/\r\n?/g, '\n') });
@@ -208,7 +210,7 @@ export function ConfigurationScreen({ status }: { readonly status: StatusView })
 /** Folded lists of all resources, fence devices and constraints. Each entry opens its form. */
 function EntryLists({ version }: { readonly version: number }) {
   const t = formTexts();
-  const entries = useLoaded<EditableEntries>('configuration/entries', version);
+  const entries = useLoaded(to('GET configuration/entries'), version);
   return (
     <div class="entry-lists">
       {(['resource', 'fence-device', 'constraint'] as const).map((noun) => (

@@ -1,5 +1,7 @@
 /** The Health screen: quorum, links, fence devices, alerts and host checks. */
-import type { CertificateView, ClusterSample, LinkTrend, NotedAttribute } from '@nyx/api/client';
+
+import type { LinkTrend } from '@nyx/api/client';
+import { to } from '@nyx/api/requests';
 import type { RingReading, StatusView } from '@nyx/contract';
 import { minuteMs } from '../live.ts';
 import { roundedUp } from '../model/timeline.ts';
@@ -22,7 +24,7 @@ const ROUND_TRIP_AXIS_MIN_US = 100;
 
 function Links({ ring, node }: { readonly ring: RingReading | null; readonly node: string }) {
   const t = texts().health;
-  const trends = useLatest<{ links: readonly LinkTrend[] }>('ring/trends', TREND_STEP_MS)?.links ?? [];
+  const trends = useLatest(to('GET ring/trends'), TREND_STEP_MS)?.links ?? [];
   const top = roundedUp(highest([ROUND_TRIP_AXIS_MIN_US, ...trends.map(({ roundTripUs }) => highest(roundTripUs))]));
   const cell = ({
     peer,
@@ -66,7 +68,7 @@ const METRICS = ['nodesOnline', 'resourcesStarted', 'failures'] as const;
 
 function Metrics() {
   const t = texts().health;
-  const samples = useLatest<{ samples: readonly ClusterSample[] }>('status/trends', TREND_STEP_MS)?.samples ?? [];
+  const samples = useLatest(to('GET status/trends'), TREND_STEP_MS)?.samples ?? [];
   if (samples.length === 0) return null;
   return (
     <Card title={t.lately(duration(samples.length * TREND_STEP_MS))} command="/metrics" empty="">
@@ -100,7 +102,7 @@ function Attributes() {
   const t = texts().health;
   return (
     <Card title={t.attributes} command="nyxctl attributes" empty={t.none}>
-      {useLatest<{ attributes: readonly NotedAttribute[] }>('attributes')?.attributes.map(({ node, name, value }) => (
+      {useLatest(to('GET attributes'))?.attributes.map(({ node, name, value }) => (
         <CardRow key={`${node} ${name}`} name={name} detail={node}>
           <span>{value}</span>
         </CardRow>
@@ -111,7 +113,7 @@ function Attributes() {
 
 function Certificate() {
   const t = texts().health;
-  const { expiresAt, node } = useLatest<CertificateView>('certificate', RARELY_MS) ?? {};
+  const { expiresAt, node } = useLatest(to('GET certificate'), RARELY_MS) ?? {};
   if (!expiresAt) return null;
   const row = (
     <CardRow
@@ -130,7 +132,7 @@ function Certificate() {
 
 export function HealthScreen({ status }: { readonly status: StatusView }) {
   const t = texts().health;
-  const ring = useLatest<RingReading>('ring', RING_EVERY_MS);
+  const ring = useLatest(to('GET ring'), RING_EVERY_MS);
   const { quorum, dc } = status;
   return (
     <>

@@ -42,9 +42,15 @@ export function IncidentsScreen({ status }: { readonly status: StatusView }) {
   const [search, setSearch] = useState('');
   const [chosen, setChosen] = useState({ only: '', resource: '', node: '', hours: '0' });
   const [count, setCount] = useState(AT_ONCE);
-  const { hours, ...filter } = chosen;
-  const since = hours === '0' ? '' : new Date(minuteMs.value - Number(hours) * HOUR_MS).toISOString();
-  const incidents = useIncidents({ ...filter, search, since, limit: count + 1 });
+  const { only, resource, node, hours } = chosen;
+  const incidents = useIncidents({
+    only: only === 'problems' || only === 'outages' ? only : undefined,
+    resource: resource || undefined,
+    node: node || undefined,
+    search: search || undefined,
+    since: hours === '0' ? undefined : new Date(minuteMs.value - Number(hours) * HOUR_MS).toISOString(),
+    limit: count + 1,
+  });
   // Expand the latest outage by default, because most visitors are looking for it.
   const outage = search === '' ? incidents?.find((incident) => incident.outage) : undefined;
   const named = (names: readonly string[]) => [['', t.all], ...[...new Set(names)].map((name) => [name, name])];

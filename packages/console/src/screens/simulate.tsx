@@ -1,9 +1,11 @@
 /** The Simulate screen: shows how the cluster would react to each single failure, without changing anything. */
+
+import { to } from '@nyx/api/requests';
 import type { ResourceStatus, StatusView, WhatIfAnswer } from '@nyx/contract';
 import { useEffect, useState } from 'preact/hooks';
 import { ClusterDiagram, fitsDiagram } from '../parts/cluster-diagram.tsx';
 import { stateRevision, untilAnswered } from '../parts/queries.ts';
-import { ApiError, post } from '../session.ts';
+import { ApiError, ask } from '../session.ts';
 import { texts } from '../texts/index.ts';
 import { simulateTexts } from '../texts/simulate.ts';
 
@@ -44,7 +46,7 @@ function useOutcomes(status: StatusView, questions: readonly Question[]): Readon
   useEffect(() => {
     if (next === undefined) return;
     const own = new AbortController();
-    untilAnswered(() => post<WhatIfAnswer>('what-if', { assume: [next] }, own.signal), own.signal).then(
+    untilAnswered(() => ask(to('POST what-if', { body: { assume: [next] } }), own.signal), own.signal).then(
       (outcome) => setKnown({ revision, outcomes: new Map(outcomes).set(next, outcome) }),
       () => {},
     );
@@ -85,11 +87,11 @@ function Answer({ question, answer }: { readonly question: Question; readonly an
       {witness && <p>{witness}</p>}
       <ul class="moves">
         {services.length === 0 ? <li data-tone="good">{t.unaffected}</li> : null}
-        {services.map(({ id, impact, from, to }) => (
+        {services.map(({ id, impact, from, to: next }) => (
           <li key={id} data-tone={TONE_OF_IMPACT[impact]}>
             <b>{id}</b>
             <span>{t.impacts[impact === 'down' && answer.uncertain ? 'uncertain' : impact]}</span>
-            {to.length === 0 ? null : <small>{[...new Set([from.join(', '), to.join(', ')])].join(' → ')}</small>}
+            {next.length === 0 ? null : <small>{[...new Set([from.join(', '), next.join(', ')])].join(' → ')}</small>}
           </li>
         ))}
       </ul>
