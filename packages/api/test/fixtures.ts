@@ -12,6 +12,7 @@ import { Sessions } from '../src/access/sessions.ts';
 import { Tokens } from '../src/access/tokens.ts';
 import { AuditTrail } from '../src/audit/audit-trail.ts';
 import { createApi, type StartApiOptions, type StartedApi, startApi } from '../src/index.ts';
+import { TokenUses } from '../src/storage/token-uses.ts';
 import { ScriptedCluster } from './scripted-cluster.ts';
 import { scriptedEquipment } from './scripted-equipment.ts';
 
@@ -56,7 +57,7 @@ function credentialStores(service: ScriptedCluster) {
     ),
     ...systemPorts,
   });
-  const options = { service, sessions, ...systemPorts };
+  const options = { service, sessions, uses: new TokenUses(service.users), ...systemPorts };
   return { sessions, tokens: new Tokens(options), invitations: new Invitations(options) };
 }
 

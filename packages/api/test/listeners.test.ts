@@ -117,7 +117,10 @@ describe('a token', () => {
     const again = await fixture.start();
     expect(again.certificate().fingerprint).toBe(fingerprint);
     const remote = createApiClient({ url: `https://${again.certificate().address}`, token: admin.token, fingerprint });
-    expect(await remote.tokens()).toMatchObject([{ name: 'alice', role: 'administrator' }, { name: 'monitoring' }]);
+    expect((await remote.tokens()).tokens).toMatchObject([
+      { name: 'alice', role: 'administrator' },
+      { name: 'monitoring' },
+    ]);
     expect(JSON.stringify(await remote.tokens())).not.toContain('sha256');
     expect(JSON.stringify(fixture.service.users.grants())).not.toContain(admin.token);
   });

@@ -59,7 +59,7 @@ describe('user', () => {
     await fixture.ask('user', 'role', 'bob', 'administrator');
     expect(await signIn('bob', 'correct horse')).toMatchObject({ role: 'administrator' });
     await fixture.ask('token', 'create', 'deploy', '--user', 'bob', '--role', 'operator', '--expires', '90d');
-    expect((await fixture.ask('token', 'list')).stdout).toMatch(/^deploy +bob +operator .* UTC$/m);
+    expect((await fixture.ask('token', 'list')).stdout).toMatch(/^deploy +bob +operator .* UTC +-$/m);
     expect((await fixture.pipe('battery staple', 'user', 'password', 'bob')).stdout).toContain('stay valid: deploy');
     expect((await fixture.ask('user', 'role', 'bob', 'operator')).stdout).toContain('key rotate');
     await fixture.ask('user', 'role', 'bob', 'administrator');
@@ -70,7 +70,12 @@ describe('user', () => {
 
 describe('a credential on the command line', () => {
   it.each([
-    ['token', 'remove', async () => (await api().createToken('leaked', 'viewer')).token, () => api().tokens()],
+    [
+      'token',
+      'remove',
+      async () => (await api().createToken('leaked', 'viewer')).token,
+      async () => (await api().tokens()).tokens,
+    ],
     ['invitation', 'remove', async () => (await api().invite()).invitation, () => api().invitations()],
   ])('is ended by %s %s, also from stdin, and is never shown', async (noun, verb, create, list) => {
     for (const isPiped of [false, true]) {

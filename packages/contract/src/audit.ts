@@ -14,7 +14,8 @@ export const AuditRecord = Type.Object({
   node: Type.String({ description: 'The node that received the request.' }),
   user: textOrNull('The caller, or the existing user that a failed sign-in named.'),
   credential: Nullable(Type.Object({ kind: Type.String(), id: Type.String() }), {
-    description: 'The kind is `socket`, `session`, `token`, `invitation` or `node`. Null without a valid credential.',
+    description:
+      'The kind is `socket`, `session`, `token`, `invitation` or `node`. Null if it is unknown. An expired or revoked token is named.',
   }),
   address: textOrNull("The client's IP address. Null on the local socket."),
   action: Type.String({ description: 'The `operationId` of the route, or the name of a local action.' }),

@@ -71,3 +71,15 @@ export interface UserDirectory {
   /** Calls `listener` after each change, before the requester gets a response. Returns a function that unsubscribes. */
   onChange(listener: () => void): () => void;
 }
+
+/** The last use of a token that one node knows of. With `created`, the name identifies the token even if it is reused. */
+export const TokenUse = Type.Object({
+  name: Type.String(),
+  created: Type.String(),
+  lastUsed: Type.Union([Type.String({ format: 'date-time' }), Type.Null()]),
+});
+export type TokenUse = Static<typeof TokenUse>;
+
+/** One node's answer to a listing of the tokens. */
+export const NodeTokenUses = Type.Object({ uses: Type.Array(TokenUse) });
+export type NodeTokenUses = Static<typeof NodeTokenUses>;

@@ -21,7 +21,15 @@ export { type Doctor, Examination, HostFinding } from './examination.ts';
 export * from './explanation.ts';
 export { describeFailoverStep, FailoverStep } from './failover-step.ts';
 export type { AccessState, GrantCommand, UserDirectory } from './grants.ts';
-export { Grants, NO_GRANTS, type StoredInvitation, type StoredToken, TokenName } from './grants.ts';
+export {
+  Grants,
+  NO_GRANTS,
+  NodeTokenUses,
+  type StoredInvitation,
+  type StoredToken,
+  TokenName,
+  TokenUse,
+} from './grants.ts';
 export * from './handover.ts';
 export * from './history.ts';
 export { JoiningNode, JoinPreview, NodeFiles } from './joining.ts';

@@ -19,7 +19,7 @@ import {
   pauseAllowanceMs,
   readNewConfiguration,
 } from '@nyx/config';
-import { AuditQuery, NodeAuditRecords } from '@nyx/contract';
+import { AuditQuery, NodeAuditRecords, NodeTokenUses } from '@nyx/contract';
 import {
   type DescribeAgent,
   listenForPrograms,
@@ -38,6 +38,7 @@ import { connectRing, type Registry, type RingClient } from '@nyx/membership/cli
 import { keyDigest, RETIRED_KEYS_NAME, readKeyFile } from '@nyx/membership/key-file';
 import { GroupSurvey } from '@nyx/membership/survey';
 import { SharedSecrets, versionsFileIn } from '@nyx/secrets';
+import { Type } from 'typebox';
 import { cryptographicRandom, monotonicClock, wallClock } from './clocks.ts';
 import { layOutPrograms } from './cluster-programs.ts';
 import type { DaemonOptions } from './command-line.ts';
@@ -209,6 +210,7 @@ async function serveApi({
     doctor: examiner,
     createReport: (hours) => createReport(join(runDirectory, 'ring.sock'), hours),
     shareAuditTrail: auditSurvey(ring, log),
+    shareTokenUses: tokenSurvey(ring, log),
     askResourceLogs: await logs.share(ring, log),
     askDrbdLayouts: await shareDrbdLayouts(ring, configuration, log),
     collectBackup: await shareBackup({ ring, manager, configuration, directories: options, log }),
@@ -407,6 +409,20 @@ const auditSurvey =
       log,
     });
     return (query, limitMs) => survey.ask(query, limitMs);
+  };
+
+/** Connects this node's uses of API tokens to those of the other nodes. */
+const tokenSurvey =
+  (ring: RingClient, log: Log): NonNullable<StartApiOptions['shareTokenUses']> =>
+  async (respond) => {
+    const survey = new GroupSurvey(await ring.join('nyx.tokens'), {
+      command: 'nyxctl token list',
+      question: Type.Object({}),
+      answer: NodeTokenUses,
+      respond,
+      log,
+    });
+    return (limitMs) => survey.ask({}, limitMs);
   };
 
 /**

@@ -18,9 +18,14 @@ export interface Principal {
   readonly tokenDigest?: string;
 }
 
+/** Who sent a request, even if the credential is no longer valid. */
+export type Caller = Pick<Principal, 'user' | 'credential'>;
+
 export interface Authenticator {
   /** Returns the principal of a bearer token, or `null` if the token is unknown, expired or revoked. */
   authenticate(secret: string): Principal | null;
+  /** Names an API token that `authenticate` has rejected, if it has expired or was revoked. Only for the audit trail. */
+  endedToken?(secret: string): Caller | null;
   /** Calls `listener` whenever a credential may have been revoked. */
   onChange(listener: () => void): void;
 }

@@ -1,10 +1,11 @@
 /** Creates, lists, revokes and authenticates API tokens. A token is 256 random bits, and is displayed only once. */
-import { type ClusterService, hasRole, type StoredToken, type UserRole } from '@nyx/contract';
+import { type ClusterService, hasRole, type StoredToken, type TokenUse, type UserRole } from '@nyx/contract';
 import { NyxError, type Random, t, type WallClock } from '@nyx/foundation';
 import { checkRevision, revisionOf } from '../http/revision.ts';
 import type { CreatedToken, Revocation, TokenSummary } from '../http/schemas.ts';
 import { digestOfSecret } from '../storage/list-file.ts';
-import { type Authenticator, type Principal, requesterOf } from './principal.ts';
+import type { TokenUses } from '../storage/token-uses.ts';
+import { type Authenticator, type Caller, type Principal, requesterOf } from './principal.ts';
 import type { Sessions } from './sessions.ts';
 
 const TOKEN_PREFIX = 'nyx_';
@@ -14,6 +15,7 @@ const USER_DEFAULT = 'hacluster';
 interface TokenOptions {
   readonly service: Pick<ClusterService, 'users' | 'submit'>;
   readonly sessions: Sessions;
+  readonly uses: TokenUses;
   readonly random: Random;
   readonly wallClock: WallClock;
 }
@@ -43,7 +45,7 @@ export const limitedEndMs = ({ credential, expires }: Principal, endMs: number):
 export const referredTo = <Grant extends { readonly sha256: string }>(grants: readonly Grant[], reference: string) =>
   grants.find(({ sha256 }) => reference === `sha256:${sha256}`);
 
-const summaryOf = ({ name, user, role, created, expires }: StoredToken): TokenSummary => ({
+const summaryOf = ({ name, user, role, created, expires }: StoredToken): Omit<TokenSummary, 'lastUsedAt'> => ({
   name,
   user,
   role,
@@ -75,17 +77,29 @@ export class Tokens implements Authenticator {
     const [token] = this.#effective(({ sha256 }) => sha256 === tokenDigest);
     if (!token) return null;
     const { user, role, name, expires } = token;
-    if (expires !== null && Date.parse(expires) <= this.#options.wallClock.epochMs()) return null;
+    const nowMs = this.#options.wallClock.epochMs();
+    if (expires !== null && Date.parse(expires) <= nowMs) return null;
+    this.#options.uses.note(token, new Date(nowMs).toISOString());
     return { user, role, credential: { kind: 'token', id: name }, expires, tokenDigest };
+  }
+
+  endedToken(secret: string): Caller | null {
+    const token = this.#options.uses.find(digestOfSecret(secret));
+    return token ? { user: token.user, credential: { kind: 'token', id: token.name } } : null;
   }
 
   onChange(listener: () => void): void {
     this.#options.service.users.onChange(listener);
   }
 
-  /** Lists the tokens, including expired ones. */
-  list(): TokenSummary[] {
-    return this.#effective(() => true).map(summaryOf);
+  /** Lists the tokens, including expired ones. `others` are the uses that other nodes have reported. */
+  list(others: readonly TokenUse[] = []): TokenSummary[] {
+    const { uses } = this.#options;
+    uses.merge(others);
+    return this.#effective(() => true).map((token) => ({
+      ...summaryOf(token),
+      lastUsedAt: uses.lastUseOf(token.sha256),
+    }));
   }
 
   /** Resolves once the token is committed. Rejects with the cluster's refusal, such as `NYX_API_TOKEN_EXISTS`. */

@@ -66,6 +66,7 @@ const eventOf = (request: FastifyRequest, principal: Principal | null, result: s
 function attemptEvent(request: FastifyRequest, service: ClusterService, result: string): AuditEvent {
   const event = eventOf(request, request.principal, result);
   if (request.principal !== null) return { ...event, object: attemptedObject(request, service) };
+  if (request.endedToken) return { ...event, ...request.endedToken };
   const named = service.users.known().find(({ name }) => name === fieldOf(request.body, 'name'));
   return { ...event, user: named?.name ?? null };
 }

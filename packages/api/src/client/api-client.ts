@@ -68,7 +68,7 @@ import type {
   Revocation,
   SessionView,
   SignInCode,
-  TokenSummary,
+  TokenListing,
 } from '../http/schemas.ts';
 import { messagesOfStream } from './event-stream.ts';
 import { type ApiRequest, to, withQuery } from './requests.ts';
@@ -204,7 +204,7 @@ export interface ApiClient {
     site: KeyAndChain | null,
     scope: 'cluster' | 'node',
   ): Promise<CertificateView & Pick<SecretChange, 'missingOn'> & ChangeReport>;
-  tokens(): Promise<TokenSummary[]>;
+  tokens(): Promise<TokenListing>;
   /** `expiresIn` is a duration such as `90d`. Only root's socket may name another `user` as the owner. */
   createToken(
     name: string,
@@ -391,7 +391,7 @@ const accessCalls = ({ request, submit, change }: Senders) =>
     },
     previewJoin: (body) => submit(to('POST join/preview', { body })),
     join: (body) => submit(to('POST join', { body })),
-    tokens: async () => (await request(to('GET tokens'))).tokens,
+    tokens: () => request(to('GET tokens')),
     createToken: (name, role, more) => submit(to('POST tokens', { body: { name, role, ...more } })),
     revokeToken: async (given) =>
       submit(to('DELETE tokens/{name}', { path: { name: await grantReference(given, () => given) } })),

@@ -145,8 +145,30 @@ const TOKEN = {
   revision: Revision,
 };
 
-export const TokenSummary = Type.Object(TOKEN, { $id: 'TokenSummary', additionalProperties: false });
+export const TokenSummary = Type.Object(
+  {
+    ...TOKEN,
+    lastUsedAt: Nullable(
+      Type.String({
+        format: 'date-time',
+        description: 'When a node last accepted the token. Null if no use is recorded.',
+      }),
+    ),
+  },
+  { $id: 'TokenSummary', additionalProperties: false },
+);
 export type TokenSummary = Static<typeof TokenSummary>;
+
+export const TokenListing = Type.Object(
+  {
+    tokens: Type.Array(Type.Unsafe<TokenSummary>(Type.Ref('TokenSummary'))),
+    missingNodes: Type.Array(Type.String(), {
+      description: 'The nodes that did not answer. They may have accepted a token after its `lastUsedAt`.',
+    }),
+  },
+  { additionalProperties: false },
+);
+export type TokenListing = Static<typeof TokenListing>;
 
 export const CreatedToken = Type.Object(
   {

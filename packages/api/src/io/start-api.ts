@@ -7,7 +7,15 @@
 
 import { basename, dirname, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import type { ClusterService, Doctor, Equipment, NodeProblem, Registry, ReplicatedVolume } from '@nyx/contract';
+import type {
+  ClusterService,
+  Doctor,
+  Equipment,
+  NodeProblem,
+  NodeTokenUses,
+  Registry,
+  ReplicatedVolume,
+} from '@nyx/contract';
 import { problemOn } from '@nyx/contract/problems';
 import { errorMessage, type MonotonicClock, type Random, type WallClock } from '@nyx/foundation';
 import { createDirectories } from '@nyx/foundation/files';
@@ -22,6 +30,7 @@ import { listenOnSocket } from '../listener/servers.ts';
 import { asRemote } from '../server/access.ts';
 import type { RouteOptions } from '../server/route-options.ts';
 import { openOutageStore } from '../storage/outage-store.ts';
+import { TokenUses } from '../storage/token-uses.ts';
 import { type CertificateSource, NodeCertificates } from '../tls/certificate.ts';
 import { RemoteAccess, type RemoteAccessOptions } from './remote-access.ts';
 
@@ -31,6 +40,8 @@ export interface StartApiOptions
   readonly service: ClusterService;
   /** Offers this node's audit records to its peers, and returns the function that asks for theirs. */
   readonly shareAuditTrail?: (read: AuditTrail['read']) => Promise<RouteOptions['askAuditTrails']>;
+  /** Does the same for the times at which this node last accepted each token. */
+  readonly shareTokenUses?: (read: () => Promise<NodeTokenUses>) => Promise<RouteOptions['askTokenUses']>;
   /** Receives all problems of the API after each change. */
   readonly onProblems?: (problems: readonly NodeProblem[]) => void;
   readonly doctor: Doctor;
@@ -91,6 +102,7 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
   const audit = new AuditTrail({ ...options, directory: join(directory, 'audit'), node });
   const outages = await openOutageStore(join(directory, 'outages.json'), service, log);
   const sessionKeys = await SessionKeys.open(join(directory, 'session-keys.json'), service, log);
+  const uses = await TokenUses.open(join(directory, 'token-uses.json'), service.users, log);
   const sessions = new Sessions({ ...options, sessionKeys });
   const { secrets } = options.equipment;
   const certificates = new NodeCertificates({ ...options, directory, secrets });
@@ -109,8 +121,9 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
     ...options,
     audit,
     askAuditTrails: await options.shareAuditTrail?.((query) => audit.read(query)),
+    askTokenUses: await options.shareTokenUses?.(async () => ({ uses: uses.shared() })),
     history: outages.history,
-    tokens: new Tokens({ ...options, sessions }),
+    tokens: new Tokens({ ...options, sessions, uses }),
     invitations: new Invitations(options),
     sessions,
     // A request on the Unix socket can arrive early, so wait until the TLS listener has started or failed.
@@ -128,7 +141,7 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
     stopRenewing();
     // Close Fastify before the listeners: it ends the event streams cleanly, so that clients notice the shutdown.
     await app.close();
-    await Promise.all([socket.close(), remote.close(), outages.close()]);
+    await Promise.all([socket.close(), remote.close(), outages.close(), uses.close()]);
     await audit.close();
   };
   let closed: Promise<void> | null = null;

@@ -4,11 +4,12 @@ import { UserRole } from '@nyx/contract';
 import { formatDuration, NyxError, parseDurationMs, t } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { RevisionQuery } from '../http/revision.ts';
-import { GrantReference, Listing, Revocation, TokenName, UserName } from '../http/schemas.ts';
+import { GrantReference, Revocation, TokenListing, TokenName, UserName } from '../http/schemas.ts';
 import { principalOf } from '../server/access.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 const LIFETIME_MAX_MS = 3650 * 86_400_000;
+const ANSWER_LIMIT_MS = 2000;
 
 const NewToken = Type.Object(
   {
@@ -31,18 +32,26 @@ function lifetimeMsOf(expiresIn: string | undefined): number {
   });
 }
 
-export const tokenRoutes: RoutePlugin = async (app, { tokens }) => {
+export const tokenRoutes: RoutePlugin = async (app, { service, tokens, askTokenUses }) => {
   app.get(
     '/tokens',
     {
       schema: {
         operationId: 'listTokens',
         summary: 'List the API tokens, without their secrets',
+        description: 'Waits up to 2 seconds for the other nodes to report when they last accepted each token.',
         tags: ['tokens'],
-        response: { 200: Listing('tokens', Type.Ref('TokenSummary')) },
+        response: { 200: TokenListing },
       },
     },
-    async () => ({ tokens: tokens.list() }),
+    async () => {
+      const answers = await askTokenUses?.(ANSWER_LIMIT_MS);
+      const { nodes, seenBy } = service.status();
+      return {
+        tokens: tokens.list([...(answers?.values() ?? [])].flatMap(({ uses }) => uses)),
+        missingNodes: nodes.filter(({ id, name }) => name !== seenBy && !answers?.has(id)).map(({ name }) => name),
+      };
+    },
   );
 
   app.post(

@@ -12,7 +12,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { bearerTokenOf, missingTokenError } from '../access/bearer-token.ts';
 import { CLIENT_ADDRESS_HEADER } from '../access/client-address.ts';
 import { FailureLimit } from '../access/failure-limits.ts';
-import { type Authenticator, describePrincipal, type Principal } from '../access/principal.ts';
+import { type Authenticator, type Caller, describePrincipal, type Principal } from '../access/principal.ts';
 import { type Access, accessOf, authorize } from '../access/route-table.ts';
 import { isSessionToken } from '../access/session-token.ts';
 import { CALLER_HEADER } from '../http/messages.ts';
@@ -21,6 +21,8 @@ declare module 'fastify' {
   interface FastifyRequest {
     /** `null` for a remote request to a public route, and if authentication has failed. */
     principal: Principal | null;
+    /** The expired or revoked API token with which authentication has failed. */
+    endedToken: Caller | null;
     /** The client's IP address as the listener reports it, or `unknown`. `null` on root's socket. */
     clientAddress: string | null;
     /** The principal as the event log names it. */
@@ -102,11 +104,12 @@ class RemoteAccess {
       if (this.#authenticator.authenticate(token)?.role !== role) response.destroy();
   }
 
-  #reject(token: string, { clientAddress }: FastifyRequest): never {
+  #reject(token: string, request: FastifyRequest): never {
     // A console tab that was left open sends its expired session many times, so that does not count as guessing.
     if (isSessionToken(token))
       throw new NyxError('NYX_API_UNAUTHENTICATED', t`The session has ended.`, { remedy: t`Sign in again.` });
-    const network = clientNetworkOf(clientAddress ?? '');
+    request.endedToken = this.#authenticator.endedToken?.(token) ?? null;
+    const network = clientNetworkOf(request.clientAddress ?? '');
     this.#wrongTokens.throwIfBlocked(network);
     this.#wrongTokens.countFailure(network);
     throw new NyxError('NYX_API_UNAUTHENTICATED', t`The token is unknown, has expired or was revoked.`);
@@ -129,6 +132,7 @@ export function guardAccess(
   const expiryCheck = setInterval(() => remote.endRevoked(), EXPIRY_CHECK_MS).unref();
   app.addHook('onClose', async () => clearInterval(expiryCheck));
   app.decorateRequest('principal', null);
+  app.decorateRequest('endedToken', null);
   app.decorateRequest('clientAddress', null);
   app.decorateRequest('caller', t`an anonymous client`);
   app.addHook('onRoute', ({ method, url }) => void accessOf(String(method), url));

@@ -13,6 +13,7 @@ export const authenticatorOf = ({
     isSessionToken(secret)
       ? sessions.authenticate(secret)
       : (tokens.authenticate(secret) ?? invitations.authenticate(secret)),
+  endedToken: (secret) => tokens.endedToken(secret),
   onChange(listener) {
     for (const store of [sessions, tokens]) store.onChange(listener);
   },

@@ -11,6 +11,7 @@ import type {
   HostStepRequest,
   HostStepResult,
   NodeAuditRecords,
+  NodeTokenUses,
   Registry,
   ReplicatedVolume,
   ResourceLogPart,
@@ -33,6 +34,8 @@ export interface RouteOptions {
   readonly askAuditTrails?:
     | ((query: AuditQuery, limitMs: number) => Promise<ReadonlyMap<number, NodeAuditRecords>>)
     | undefined;
+  /** Returns the uses of tokens that the nodes report within `limitMs`, by node ID. Never rejects. */
+  readonly askTokenUses?: ((limitMs: number) => Promise<ReadonlyMap<number, NodeTokenUses>>) | undefined;
   /** Returns the agent logs of the nodes that answer in time, by node ID. Never rejects. */
   readonly askResourceLogs?: (question: ResourceLogQuestion) => Promise<ReadonlyMap<number, ResourceLogPart>>;
   /** Returns the DRBD resources of the hosts that answer in time, by node ID. Never rejects. */

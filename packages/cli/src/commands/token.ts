@@ -1,6 +1,6 @@
 /** `token`: manages the tokens for remote access to the API. */
 
-import type { TokenSummary } from '@nyx/api/client';
+import type { CreatedToken } from '@nyx/api/client';
 import { hasCredential, marked } from '@nyx/foundation';
 import { nameOrValue } from '../arguments/credential-argument.ts';
 import { roleOption } from '../arguments/role-option.ts';
@@ -8,10 +8,10 @@ import type { Command, CommandContext } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
 import { formatTable } from '../screens/table.ts';
 
-const expiryOf = (expires: string | null): string =>
-  expires === null ? 'never' : `${expires.slice(0, 16).replace('T', ' ')} UTC`;
+const minuteOf = (at: string): string => `${at.slice(0, 16).replace('T', ' ')} UTC`;
+const expiryOf = (expires: string | null): string => (expires === null ? 'never' : minuteOf(expires));
 
-async function printTokenUsage(context: CommandContext, { name, user, role, expiresAt }: TokenSummary): Promise<void> {
+async function printTokenUsage(context: CommandContext, { name, user, role, expiresAt }: CreatedToken): Promise<void> {
   const { terminal } = context;
   const { fingerprint } = await context.api().certificate();
   const { seenBy } = await context.api().status();
@@ -70,19 +70,22 @@ export const tokenList: Command = {
   examples: [],
   async run(context) {
     const { terminal } = context;
-    const tokens = await context.api().tokens();
-    context.result({ tokens });
+    const { tokens, missingNodes } = await context.api().tokens();
+    context.result({ tokens, missingNodes });
     if (tokens.length === 0) terminal.print('There are no API tokens.');
     else {
-      const rows = tokens.map(({ name, user, role, createdAt, expiresAt }) => [
+      const rows = tokens.map(({ name, user, role, createdAt, expiresAt, lastUsedAt }) => [
         name,
         user,
         role,
         createdAt.slice(0, 10),
         expiryOf(expiresAt),
+        lastUsedAt === null ? '-' : minuteOf(lastUsedAt),
       ]);
-      for (const line of formatTable(['NAME', 'USER', 'ROLE', 'CREATED', 'EXPIRES'], rows, terminal))
+      for (const line of formatTable(['NAME', 'USER', 'ROLE', 'CREATED', 'EXPIRES', 'LAST USED'], rows, terminal))
         terminal.print(line);
+      if (missingNodes.length > 0)
+        terminal.note(`No answer from ${missingNodes.join(', ')}, where a token may have been used later.`);
     }
     return EXIT.done;
   },

@@ -1,7 +1,7 @@
 /** The Admin screen: users, tokens, secrets, the audit trail and the support report. */
 
 import type { TokenSummary } from '@nyx/api/client';
-import { type ApiRequest, to } from '@nyx/api/requests';
+import { type AnswerOf, type ApiRequest, to } from '@nyx/api/requests';
 import type { SecretSummary, User } from '@nyx/contract';
 import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
@@ -76,17 +76,27 @@ function userRow(user: User) {
 }
 
 function tokenRow(token: TokenSummary) {
-  const { name, user, role, expiresAt } = token;
+  const { name, user, role, expiresAt, lastUsedAt } = token;
   const t = adminTexts();
   const end =
     expiresAt && (Date.parse(expiresAt) <= minuteMs.value ? t.expired : t.expires(moment(expiresAt, minuteMs.value)));
+  const use = lastUsedAt === null ? t.notUsed : t.lastUsed(moment(lastUsedAt, minuteMs.value));
   return (
-    <CardRow key={name} name={name} detail={joined(texts().health.roles[role], user, end ?? t.unlimited)}>
+    <CardRow key={name} name={name} detail={joined(texts().health.roles[role], user, end ?? t.unlimited, use)}>
       <div class="acts">
         <TaskButton task={removalTask('tokens', token)} />
       </div>
     </CardRow>
   );
+}
+
+function tokenRows({ tokens, missingNodes }: AnswerOf<'GET tokens'>) {
+  const note = (
+    <li key="?" class="muted">
+      {adminTexts().missingUses(missingNodes.join(', '))}
+    </li>
+  );
+  return [...tokens.map(tokenRow), tokens.length > 0 && missingNodes.length > 0 ? note : null];
 }
 
 function secretRow(secret: SecretSummary & Listed) {
@@ -138,7 +148,7 @@ export function AdminScreen() {
       <div class="cards admin">
         <List kind="user" request={to('GET users')} rows={({ users }) => users.map(userRow)} add={userTask()} />
         <div>
-          <List kind="token" request={to('GET tokens')} rows={({ tokens }) => tokens.map(tokenRow)} add={tokenTask()} />
+          <List kind="token" request={to('GET tokens')} rows={tokenRows} add={tokenTask()} />
           <List
             kind="secret"
             request={to('GET secrets')}
