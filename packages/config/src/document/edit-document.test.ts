@@ -126,3 +126,9 @@ function written(value: unknown, isFlow: () => boolean, indent: string): string 
   });
   return `${indent === '' ? '' : '\n'}${entries.join('\n')}`;
 }
+
+it('appends an entry after the comments at the end of the last one, and before those of its parent', () => {
+  const last = 'resources:\n  site:\n    group:\n      web: { agent: a }\n      # mail: later\n\n    # more of site\n';
+  const rest = '  # of resources\nconstraints: []\n';
+  expect(editDocument(last + rest, [set('resources.next', '{}')])).toBe(`${last}  next: {}\n${rest}`);
+});

@@ -251,7 +251,9 @@ class DocumentText {
     if (collection.flow) return this.#replace([end, end], `, ${text}`);
     const start = this.#startOf(collection, last);
     const indent = ' '.repeat(start - this.#lineStart(start));
-    const at = this.#lineEnd(end);
+    // Comments that are indented below the last entry belong to it.
+    const own = new RegExp(`^(?:\\s*\\n${indent} +#.*)*`).exec(this.#text.slice(this.#lineEnd(end)))?.[0] ?? '';
+    const at = this.#lineEnd(this.#lineEnd(end) + own.length);
     return this.#replace([at, at], `\n${indent}${isSeq(collection) ? '- ' : ''}${text}`);
   }
 
