@@ -52,6 +52,7 @@ import { viewRoutes } from './routes/view-routes.ts';
 import { guardAccess, isForwarded } from './server/access.ts';
 import { authenticatorOf } from './server/authenticator.ts';
 import { cleanCallerTexts } from './server/caller-texts.ts';
+import { invalidNameError } from './server/invalid-names.ts';
 import { refuseManyEntries } from './server/json-size.ts';
 import { completeDocument, OPENAPI_BASE } from './server/openapi.ts';
 import { hideDigests } from './server/redaction.ts';
@@ -281,7 +282,7 @@ export async function createApi(options: ApiOptions): Promise<FastifyInstance> {
   // A client that has found a way to cause an internal error must not be able to flood the log with it.
   const faultWaitMs = rateLimit(options.clock, 3, 600_000);
   app.setErrorHandler((error, request, reply) =>
-    sendProblem(error, request, reply, (fault) => {
+    sendProblem(invalidNameError(error) ?? error, request, reply, (fault) => {
       if (faultWaitMs(request.routeOptions.url ?? '') > 0) return;
       const text = fault instanceof Error ? (fault.stack ?? fault.message) : String(fault);
       log.log('error', 'A request failed with an internal error', {

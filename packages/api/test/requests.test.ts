@@ -315,7 +315,13 @@ const BAD: readonly (readonly [name: string, request: Request, status: number, c
       'NYX_CLUSTER_UNKNOWN_VERSION',
       'version 99',
     ],
-    ['a bad token name', post('/tokens', { name: '../x', role: 'viewer' }), 400, 'NYX_API_INVALID_REQUEST', '/name'],
+    [
+      'a bad token name',
+      post('/tokens', { name: '../x', role: 'viewer' }),
+      400,
+      'NYX_API_INVALID_REQUEST',
+      'name is invalid',
+    ],
   ];
 
 describe('an error', () => {

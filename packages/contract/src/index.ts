@@ -46,6 +46,7 @@ export { linkStatusOf, type RingReading, ringReading } from './ring-reading.ts';
 export { RingView } from './ring-view.ts';
 export {
   SecretChange,
+  SecretName,
   SecretSummary,
   type Secrets,
   type SecretUse,

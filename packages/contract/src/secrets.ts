@@ -4,6 +4,8 @@ import { type Static, Type } from 'typebox';
 /** The secret that holds the site certificate of the whole cluster, with its key. */
 export const SITE_CERTIFICATE_SECRET = 'nyx.site-certificate';
 
+export const SecretName = Type.String({ pattern: '^[A-Za-z_][A-Za-z0-9_.-]*$', maxLength: 128 });
+
 const SecretUser = Type.Object({
   kind: Type.Enum(['resource', 'fence-device', 'alert', 'witness']),
   id: Type.String(),

@@ -1,6 +1,6 @@
 /** Routes under `secrets`: list, set and remove secrets. No route returns a value. */
 
-import { Revision, SecretChange, SecretSummary, SITE_CERTIFICATE_SECRET } from '@nyx/contract';
+import { Revision, SecretChange, SecretName, SecretSummary, SITE_CERTIFICATE_SECRET } from '@nyx/contract';
 import { NyxError, t } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { checkRevision, RevisionQuery, revisionOf } from '../http/revision.ts';
@@ -11,7 +11,7 @@ import type { RoutePlugin } from '../server/route-options.ts';
 const tags = ['configuration'];
 const changing = {
   tags,
-  params: Type.Object({ name: Type.String({ pattern: '^[A-Za-z_][A-Za-z0-9_.-]*$', maxLength: 128 }) }),
+  params: Type.Object({ name: SecretName }),
   querystring: RevisionQuery,
   response: { 200: SecretChange },
 };
