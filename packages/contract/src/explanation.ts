@@ -111,6 +111,10 @@ const Impact = Type.Enum(['none', 'interrupted', 'down'], {
   description: 'What clients would notice: nothing, an outage until a restart or failover, or a lasting outage.',
 });
 
+const AlreadyDown = Type.Boolean({
+  description: 'The service is down without the assumptions too. `impact` is then `down`, unless it would recover.',
+});
+
 export const WhatIfAnswerSchema = Named('WhatIfAnswer', {
   assumed: Type.Array(Type.String(), {
     description: 'The hypothetical changes of the what-if query, as Nyx parsed them.',
@@ -134,9 +138,12 @@ export const WhatIfAnswerSchema = Named('WhatIfAnswer', {
       'The working instances of each primitive once the cluster has settled, without and with the assumptions.',
   }),
   lostNodes: Type.Array(Type.String(), { description: 'The nodes that are unreachable under the assumptions.' }),
-  services: Type.Array(Closed({ id: Type.String(), impact: Impact, from: texts, to: texts }), {
-    description: 'The impact on each service, and the nodes on which it runs or is promoted before and after.',
-  }),
+  services: Type.Array(
+    Closed({ id: Type.String(), impact: Impact, alreadyDown: AlreadyDown, from: texts, to: texts }),
+    {
+      description: 'The impact on each service, and the nodes on which it runs or is promoted before and after.',
+    },
+  ),
   obstacle: Nullable(
     text(
       'A known problem that would prevent the failover, or why the prediction is uncertain. Only `placements` and `services` take it into account.',

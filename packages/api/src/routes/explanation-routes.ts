@@ -1,7 +1,7 @@
 /**
  * `why`, `why-not` and `what-if`: explanations of the scheduler's decisions. They change nothing.
  */
-import type { StatusView, TakeoverGap, WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '@nyx/contract';
+import type { ResourceStatus, StatusView, TakeoverGap, WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '@nyx/contract';
 import { listed, t } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { forReader } from '../http/language.ts';
@@ -167,16 +167,42 @@ function servingNodes(places: Placement['after']): string[] {
   return [...new Set((promoted.length > 0 ? promoted : places).map(({ node }) => node))].sort();
 }
 
+/** Whether the prediction starts or promotes a resource that is not serving now. */
+function wouldReturn({ state, instances }: ResourceStatus, { after }: Placement): boolean {
+  const isPromoted = ({ role }: { readonly role: string }): boolean => role === 'Promoted';
+  if (state === 'started') return after.some(isPromoted) && !instances?.some(isPromoted);
+  return state !== 'maintenance' && after.length > 0;
+}
+
 /** Adds the impact on each service, which is the worst impact on its resources and their dependencies. */
 function withServiceImpacts(prediction: WhatIfAnswer, status: StatusView): WhatIfAnswer {
   const answer = withTakeoverGap(prediction, status);
   const byId = new Map(answer.placements.map((each) => [each.resource, each]));
-  const services = status.services.map(({ id, resources, dependencies }) => {
+  const current = new Map(status.resources.map((each) => [each.id, each]));
+  const impactOn = (needed: readonly Placement[], alreadyDown: boolean): Placement['impact'] => {
+    const worst = (['down', 'interrupted'] as const).find((each) => needed.some(({ impact }) => impact === each));
+    if (!alreadyDown || worst === 'down') return worst ?? 'none';
+    // The members that still run can fail over, which does nothing for the clients of a service that lacks another one.
+    const parts = needed.flatMap((placement) => {
+      const resource = current.get(placement.resource);
+      return resource ? { resource, placement } : [];
+    });
+    const lacksPart = parts.some(
+      ({ resource: { state }, placement }) =>
+        placement.after.length === 0 && (state === 'failed' || state === 'blocked'),
+    );
+    return !lacksPart && parts.some(({ resource, placement }) => wouldReturn(resource, placement))
+      ? 'interrupted'
+      : 'down';
+  };
+  const services = status.services.map(({ id, state, resources, dependencies }) => {
     const own = resources.flatMap((each) => byId.get(each) ?? []);
+    const needed = [...own, ...dependencies.flatMap((each) => byId.get(each) ?? [])];
     const from = servingNodes(own.flatMap(({ before }) => before));
-    const impacts = from.length === 0 ? [] : [...resources, ...dependencies].map((each) => byId.get(each)?.impact);
-    const impact = (['down', 'interrupted'] as const).find((each) => impacts.includes(each)) ?? ('none' as const);
-    return { id, impact, from, to: impact === 'down' ? [] : servingNodes(own.flatMap(({ after }) => after)) };
+    const alreadyDown = state === 'down';
+    const impact = from.length === 0 && !alreadyDown ? 'none' : impactOn(needed, alreadyDown);
+    const to = impact === 'down' ? [] : servingNodes(own.flatMap(({ after }) => after));
+    return { id, impact, alreadyDown, from, to };
   });
   return { ...answer, services };
 }

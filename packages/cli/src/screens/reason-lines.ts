@@ -177,15 +177,24 @@ export function whatIfLines(answer: WhatIfAnswer, paper: Paper, showsActions = f
   // Only the answer of a live cluster names the services that would restart in place.
   const isSummarized = !showsActions && services !== null && changes.length > ACTIONS_SHOWN_MAX;
   const restarts = (isSummarized ? services : [])
-    .filter(({ id, impact }) => impact === 'interrupted' && !differences.some(({ resource }) => resource === id))
+    .filter(
+      ({ id, impact, alreadyDown }) =>
+        impact === 'interrupted' && !alreadyDown && !differences.some(({ resource }) => resource === id),
+    )
     .map(({ id }) => [`  ${id}`, 'interrupted, but stays in place'] as const);
+  const down = (services ?? [])
+    .filter(({ alreadyDown }) => alreadyDown)
+    .map(
+      ({ id, impact }) =>
+        [`  ${id}`, `already down, and ${impact === 'down' ? 'no recovery is expected' : 'would recover'}`] as const,
+    );
   const actions = isSummarized
     ? [styles.dim(`To list the ${changes.length} planned actions, add --actions.`)]
     : [styles.bold('Planned actions'), ...changes.flatMap((change) => hangingText('  ', printable(change), columns))];
   return [
     ...hangingText('If ', `${printable(assumed.join(', and '))}:`, columns),
     ...(differences.length === 0 ? hangingText('  ', 'No resource would change location.', columns) : []),
-    ...labeledLines([...rows, ...restarts], columns),
+    ...labeledLines([...down, ...rows, ...restarts], columns),
     ...(changes.length === 0 ? ['No actions would be taken.'] : actions),
     ...blocked.flatMap(({ resource, sentence: why }) =>
       hangingText(`  ${styles.bad('✗')} `, `${resource} would be blocked: ${sentence(why)}`, columns),

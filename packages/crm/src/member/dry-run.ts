@@ -4,7 +4,13 @@
  * message.
  */
 
-import { type ClusterConfiguration, floatingAddresses, serviceLayout, withoutNumber } from '@nyx/config';
+import {
+  type ClusterConfiguration,
+  floatingAddresses,
+  placedPrimitives,
+  serviceLayout,
+  withoutNumber,
+} from '@nyx/config';
 import type { ClusterCommand, Requester, Warning } from '@nyx/contract';
 import { t } from '@nyx/foundation';
 import {
@@ -140,6 +146,7 @@ export function dryRunCommand(
   const { changes, blocked } = consequences(unchanged, changed, {
     unblocks: command.type === 'recover' && state.nodes.every(({ condition }) => condition !== 'lost'),
     services: partsOfServices(configuration),
+    configured: committedPrimitives(state, environment),
   });
   const deferred = command.type === 'configure' ? deferredByMaintenance(withoutCommand, withCommand, changed) : [];
   const [first] = changed;
@@ -175,6 +182,11 @@ function addressesIn(
     plan.assignment.resources.filter((each) => each[role] !== 'Stopped').map(({ resource }) => withoutNumber(resource)),
   );
   return floatingAddresses(configuration).flatMap(({ resource, address }) => (active.has(resource) ? address : []));
+}
+
+function committedPrimitives({ committed }: ClusterState, environment: Environment): ReadonlySet<string> {
+  const read = environment.readDocument(committed.document, '');
+  return new Set(read.ok ? placedPrimitives(read.configuration).map(({ primitive }) => primitive.id) : []);
 }
 
 const partsOfServices = (configuration: ClusterConfiguration) =>

@@ -6,6 +6,7 @@ import type { Schedule, SummaryEntry, SummaryVerb } from '../plan/schedule.ts';
 import { causesToReasons } from './diagnosis/cause.ts';
 import { whyChanged } from './diagnosis/changes.ts';
 import { PlanIndex } from './diagnosis/plan-index.ts';
+import { stoppedOnPurpose } from './diagnosis/requests.ts';
 import { changeWords, isMove, reasonWords } from './words.ts';
 
 export interface Consequences {
@@ -40,6 +41,8 @@ interface Options {
   readonly unblocks?: boolean;
   /** The top-level resources of each service, its own first. Any other top-level resource is reported by itself. */
   readonly services?: readonly (readonly string[])[];
+  /** The primitives of the new configuration. A retired one among them stops only to start with its new definition. */
+  readonly configured?: ReadonlySet<string>;
 }
 
 const INTERRUPTING: ReadonlySet<SummaryVerb> = new Set<SummaryVerb>([
@@ -60,32 +63,47 @@ export function consequences(
   changed: Plans,
   options: Options = {},
 ): Pick<Consequences, 'changes' | 'blocked'> {
-  const { unblocks = false, services = [] } = options;
+  const { unblocks = false } = options;
   const known = new Set(unblocks ? [] : unchanged.flatMap(({ plan }) => plan.summary.map(changeWords)));
+  const stopped = new Set(stoppedIn(unchanged[0].model));
+  const requested = stoppedIn(changed[0].model).filter((id) => !stopped.has(id));
   const changes = changed.flatMap((planned) => {
     const entries = planned.plan.summary.filter((entry) => !known.has(changeWords(entry)));
     for (const entry of entries) known.add(changeWords(entry));
-    return entries.length === 0 ? [] : changesOf(planned, entries, services);
+    return entries.length === 0 ? [] : changesOf(planned, entries, requested, options);
   });
   const blocked = new Set(blockedIn(unchanged).map(({ resource }) => resource));
   return { changes, blocked: blockedIn(changed).filter(({ resource }) => !blocked.has(resource)) };
 }
 
+const stoppedIn = ({ overrides = [] }: ClusterModel): readonly string[] =>
+  overrides.flatMap(({ kind, resource }) => (kind === 'stop' && resource) || []);
+
+/** `requested` are the resources that the previewed command stops. */
 function changesOf(
   { model, plan }: Planned,
   entries: readonly SummaryEntry[],
-  services: NonNullable<Options['services']>,
+  requested: readonly string[],
+  { services = [], configured = new Set() }: Options,
 ): Consequences['changes'] {
   const lookup = new PlanIndex(model, plan);
   const retired = new Set(model.retired);
+  const removed = retired.difference(configured);
   const tops = new Map(plan.assignment.resources.map(({ resource, top }) => [resource, top]));
-  const steps = entries.map((entry) => ({
-    entry,
-    top: tops.get(entry.resource ?? '') ?? changeWords(entry),
-    cause: causeOf(lookup, entry, retired),
-  }));
+  // The command needs no explanation, and this one would say that it has been run.
+  const omitted = new Set<string | null>(
+    causesToReasons(requested.map((id) => stoppedOnPurpose(lookup, id))).map(({ sentence }) => sentence),
+  );
+  const steps = entries.map((entry) => {
+    const cause = causeOf(lookup, entry, retired, removed);
+    return {
+      entry,
+      top: tops.get(entry.resource ?? '') ?? changeWords(entry),
+      cause: omitted.has(cause) ? null : cause,
+    };
+  });
   return byService(steps, services).map(({ own, all }) => ({
-    sentence: summarize(lookup, own, retired),
+    sentence: summarize(lookup, own, removed),
     interrupts: all.some(({ entry }) => interrupts(entry)),
     actions: all.length > 1 ? all.map(({ entry, cause }) => withCause(changeWords(entry), cause)) : null,
   }));
@@ -96,10 +114,16 @@ const blockedIn = (plans: Plans): Consequences['blocked'] =>
   (plans.at(-1)?.plan.blocked ?? []).map(({ resource, reason }) => ({ resource, sentence: reasonWords(reason) }));
 
 /** Returns the cause of a planned change, if it is worth telling. */
-function causeOf(lookup: PlanIndex, entry: SummaryEntry, retired: ReadonlySet<string>): string | null {
+function causeOf(
+  lookup: PlanIndex,
+  entry: SummaryEntry,
+  retired: ReadonlySet<string>,
+  removed: ReadonlySet<string>,
+): string | null {
   const { resource, reason, verb } = entry;
-  const isRemoved = resource !== null && retired.has(stripInstance(resource));
-  if (isRemoved) return t`it is no longer configured`;
+  const id = stripInstance(resource ?? '');
+  if (removed.has(id)) return t`it is no longer configured`;
+  if (retired.has(id)) return t`${id} stops first, so that its new definition can take effect`;
   const isPlain = resource === null || !INTERRUPTING.has(verb) || reason?.code === 'parameters-changed';
   const [cause] = isPlain ? [] : causesToReasons(whyChanged(lookup, resource));
   return cause?.sentence ?? (reason === null || verb === 'Fence' ? null : reasonWords(reason));
@@ -127,7 +151,7 @@ function byService(steps: readonly Step[], services: readonly (readonly string[]
 }
 
 /** Describes the steps of one top-level resource, with the first cause. A group stands for all its members. */
-function summarize(lookup: PlanIndex, steps: readonly Step[], retired: ReadonlySet<string>): string {
+function summarize(lookup: PlanIndex, steps: readonly Step[], gone: ReadonlySet<string>): string {
   const [first] = steps;
   if (!first || steps.length === 1) return first ? withCause(changeWords(first.entry), first.cause) : '';
   const basesOf = (names: readonly (string | null)[]) => [...new Set(names.map((name) => stripInstance(name ?? '')))];
@@ -145,7 +169,7 @@ function summarize(lookup: PlanIndex, steps: readonly Step[], retired: ReadonlyS
       .map((entry) => changeWords({ ...entry, resource, ...(!isMove(entry) && { fromNode: nodes, toNode: nodes }) }));
   });
   const changed = basesOf(steps.map(({ entry }) => entry.resource));
-  const removed = changed.filter((id) => retired.has(id));
+  const removed = changed.filter((id) => gone.has(id));
   if (removed.length > 0 && removed.length < changed.length)
     return withCause(joinClauses(clauses), t`the configuration no longer has ${listed(removed)}`);
   const { entry, cause } = steps.find((step) => step.cause !== null) ?? first;

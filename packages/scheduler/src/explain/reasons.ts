@@ -128,6 +128,7 @@ export interface WhatIfAnswer {
     | readonly {
         readonly id: string;
         readonly impact: PredictedPlacement['impact'];
+        readonly alreadyDown: boolean;
         readonly from: readonly string[];
         readonly to: readonly string[];
       }[]

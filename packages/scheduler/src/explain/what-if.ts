@@ -1,8 +1,8 @@
 /** Implements `what-if`: compares what the cluster would do under a set of assumptions with what it does without them. */
 import type { ClusterModel } from '../model/cluster-model.ts';
-import type { Schedule } from '../plan/schedule.ts';
+import type { ActionKind, Schedule, SummaryEntry } from '../plan/schedule.ts';
 import { schedule } from '../schedule.ts';
-import type { Settled } from '../simulate/settle.ts';
+import type { Round, Settled } from '../simulate/settle.ts';
 import { readAssumptions } from './assumption.ts';
 import { membersOf } from './members.ts';
 import { predictPlacements } from './predicted-placements.ts';
@@ -18,10 +18,7 @@ export function whatIf(cluster: Predictor, texts: readonly string[]): WhatIfAnsw
   const [before, after] = [lastChangeOf(baseline), lastChangeOf(outcome)];
   const idle = schedule(outcome.model);
   // An entry that only an earlier plan blocks has merely waited.
-  const entries = [
-    ...outcome.rounds.flatMap(({ plan }) => plan.summary.filter(({ blocked }) => !blocked)),
-    ...idle.summary.filter(({ blocked }) => blocked),
-  ];
+  const entries = [...outcome.rounds.flatMap(inOrderOfCompletion), ...idle.summary.filter(({ blocked }) => blocked)];
   const summary = [...new Map(entries.map((entry) => [changeWords(entry), entry])).values()];
   return {
     assumed: sentences,
@@ -36,6 +33,20 @@ export function whatIf(cluster: Predictor, texts: readonly string[]): WhatIfAnsw
     summary: summary.map(describeEntry),
     blocked: idle.blocked.map(({ resource, reason }) => ({ resource, sentence: reasonWords(reason) })),
   };
+}
+
+const ROLE_CHANGES: readonly ActionKind[] = ['start', 'stop', 'promote', 'demote', 'migrateFrom'];
+
+/** A summary is in the order of the configuration, where a promotion can precede the stop that it waits for. */
+function inOrderOfCompletion({ plan, executions }: Round): readonly SummaryEntry[] {
+  const ends = new Map(
+    executions.flatMap(({ action: { kind, resource } }, index) =>
+      ROLE_CHANGES.includes(kind) ? [[resource, index] as const] : [],
+    ),
+  );
+  // The stop on a fenced node is no action of its own, and is complete with the fencing.
+  const endOf = ({ verb, resource }: SummaryEntry): number => (verb === 'Fence' ? -2 : (ends.get(resource) ?? -1));
+  return plan.summary.filter(({ blocked }) => !blocked).sort((one, other) => endOf(one) - endOf(other));
 }
 
 /** Returns the last plan that changes anything. It has the final placement, and the reasons for it. */

@@ -380,3 +380,26 @@ it('lists the starts that wait for a confirmation among its effects', () => {
   );
   expect(consequences?.changes.map(({ sentence }) => sentence)).toContain('start service on node-1');
 });
+
+describe('the words of a preview', () => {
+  it('do not call a resource removed that takes over the parameters of another one', () => {
+    const withStates = (mail: string, queue: string): string =>
+      documentOf({ ...TERMS, resources: SERVICE_MEMBERS }).replace(
+        'resources:\n',
+        `$&  mail: { agent: ocf:heartbeat:Dummy${mail} }\n  queue: { agent: ocf:heartbeat:Dummy${queue} }\n`,
+      );
+    const parameters = ', parameters: { state: /run/a }';
+    const cluster = Scene.started({ document: withStates(parameters, ''), isUnjudged: true });
+    const command = { type: 'configure', document: withStates('', parameters), origin: 'new.yaml' } as const;
+    const said = dryRunOf(cluster, command).consequences?.changes.map(({ sentence }) => sentence);
+    expect(said?.join()).toMatch(/stop mail on node-.: mail stops first, so that its new definition.*start mail/);
+    expect(said?.join()).not.toMatch(/no longer|removed/);
+  });
+
+  it.each(['service', 'address', 'mail'])('do not say that %s was stopped', (resource) => {
+    const cluster = Scene.started({ document: documentOf(TERMS) });
+    const { consequences } = dryRunOf(cluster, { type: 'stop', resource });
+    expect(consequences?.changes).toMatchObject([{ sentence: expect.stringMatching(/^stop /) }]);
+    expect(JSON.stringify(consequences)).not.toContain('was stopped');
+  });
+});

@@ -134,3 +134,15 @@ describe('a running cluster', () => {
     expect(() => whatIf(predictor(), ['move web to node-2'])).toThrow('cannot move web to node-2');
   });
 });
+
+it.each([
+  ['node-1', 'node-2'],
+  ['node-2', 'node-1'],
+])('lists the stop of the promoted instance on %s before the promotion on %s', (from, to) => {
+  const scene = Scene.started({ document: document('', 2, { resources: [DATA, ...GROUP] }) });
+  if (scene.placeOf('web') !== from) scene.ask('node-2', { type: 'move', resource: 'service', node: from });
+  scene.settle();
+  const predictor = statePredictor(scene.core(to).dryRunBasis(), scene.cluster.environment);
+  const { changes } = whatIf(predictor, [`node ${from} lost`]);
+  expect(changes.map((each) => each.split(' ')[0])).toEqual(['fence', 'stop', 'promote', 'move', 'move', 'move']);
+});
