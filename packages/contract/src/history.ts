@@ -23,7 +23,7 @@ export const IncidentQuery = Closed({
       Type.Literal('problems', { description: 'The level is `warning` or `error`.' }),
     ]),
   ),
-  search: Type.Optional(Type.String({ maxLength: 256, description: 'Text in any event. Case is ignored.' })),
+  search: Type.Optional(Type.String({ maxLength: 256, description: 'Words that one event has. Case is ignored.' })),
   limit: Type.Optional(Type.Integer({ minimum: 1, description: 'Return only this many of the newest incidents.' })),
 });
 export type IncidentQuery = Static<typeof IncidentQuery>;
@@ -34,7 +34,7 @@ export type EventLevel = Static<typeof EventLevel>;
 /** An event together with its repetitions. */
 const IncidentStep = Type.Object({
   seq: Type.Integer(),
-  at: Time('The first occurrence.'),
+  at: Time('The first occurrence. For the loss of a node or link, its last reply.'),
   lastAt: Time('The last occurrence.'),
   count: Type.Integer({ minimum: 1 }),
   level: EventLevel,

@@ -51,6 +51,7 @@ export const JournalEntry = Type.Object(
 /**
  * One event. Programs can rely on these fields in `data`:
  * - `node-lost`: `silentMs` (from the node's last response to the new membership).
+ * - `link-down`: `repliedAt` (the last reply on the link), if it is known.
  * - `fencing-started`, `fencing-succeeded`, `fencing-failed`: `agent`, `device`, `action`, `attempt`; once finished,
  *   also `durationMs` (including the delay) and `delayMs`.
  * - Operations: `operation`, `intervalMs`, `exitCode`, `expectedExitCode`, `durationMs`; also `alsoOn` for a probe that

@@ -1,6 +1,7 @@
 /** Finds in the event log when an outage began, and which change led to it. Neither depends on when the DC looks. */
 
 import { namesInState, type PlacedPrimitive, serviceLayout, topLevelOf } from '@nyx/config';
+import { memoized } from '@nyx/foundation';
 import {
   entriesAbout,
   entriesOfKind,
@@ -45,6 +46,18 @@ function msDownSince({ state, configuration, clusterMs }: View, placed: PlacedPr
   );
   const hasOtherInstances = placed.clone && !placed.clone.promotion;
   return hasAnswered || hasOtherInstances || hasSettledSince(state, fault) ? 0 : entryAgeMs(fault, clusterMs);
+}
+
+const releasedIn = memoized(({ resources }: { readonly resources: readonly string[] }) => new Set(resources));
+
+/** Whether a resource that is down now has gone down in the maintenance mode that has just ended, and not by Nyx's action. */
+export function wentDownUnmonitored(state: ClusterState, names: readonly string[]): boolean {
+  const { released } = reportingOf(state).work;
+  if (!released || !names.some((name) => releasedIn(released).has(name))) return false;
+  return !entriesAbout(state, names).some(
+    ({ seq, parameters: { operation } }) =>
+      seq > released.afterSeq && (operation === 'stop' || operation === 'demote' || operation === 'migrate_to'),
+  );
 }
 
 /** Whether the event is an operator's command or change of the configuration. */

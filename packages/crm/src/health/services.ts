@@ -73,6 +73,7 @@ import {
   msSinceLastHealthy,
   msSinceLastHeard,
   requestBeforeSilence,
+  wentDownUnmonitored,
 } from './outage-evidence.ts';
 import { resourceWait } from './resource-waits.ts';
 import { awaitsFirstStart, isNewResource, reportedActivity } from './routine-work.ts';
@@ -186,6 +187,8 @@ export function assessServices(
   return new Map([...assessments].map(([id, assessment]) => [id, healthOf(id, assessment)]));
 }
 
+export const wasFoundDown = (cause: OutageCause | null): boolean => cause?.type === 'stopped' && !!cause.foundDown;
+
 export const hasFailedToStart = (cause: OutageCause | null): boolean =>
   cause?.type === 'failed' && (cause.operation === 'start' || cause.operation === 'promote');
 
@@ -195,6 +198,8 @@ function withCause(
   health: ServiceHealth & { readonly is: 'down' },
   change: ReportingData['work']['changes'][number] | undefined,
 ): ServiceHealth {
+  // The command that ended maintenance mode has only revealed the outage, which gets an event of its own.
+  if (wasFoundDown(health.cause)) return health;
   // The outage began with the request's stops, even if those were too quick for a review.
   const followsRequest =
     hasFailedToStart(health.cause) && change?.wasRunning && isRequest(findEntry(state, change.causeSeq));
@@ -552,7 +557,8 @@ function assessDownMember(
   const isLostOrFenced = record !== undefined && wasLostWithNode(state, names, record);
   const ranBefore = names.some((name) => reportingOf(state).work.ranBefore.includes(name));
   const failure = isFailed ? lastFailure(state, names) : undefined;
-  const sinceStopMs = ranBefore && !isFailed ? null : msSinceLastHealthy(view, placed, failure);
+  const isFound = !isFailed && wentDownUnmonitored(state, names);
+  const sinceStopMs = (ranBefore && !isFailed) || isFound ? null : msSinceLastHealthy(view, placed, failure);
   const restartSeq = ranBefore
     ? (entriesOfKind(state, 'quorum').findLast(({ data }) => data.fromDisk === true)?.seq ?? null)
     : null;
@@ -563,7 +569,7 @@ function assessDownMember(
     is: 'down',
     node,
     causeSeq: isLostOrFenced ? seqAt(state, `node ${record.name}`) : (failure?.seq ?? restartSeq),
-    isSudden: isFailed || isLostOrFenced || ranBefore,
+    isSudden: isFailed || isLostOrFenced || ranBefore || isFound,
     isUncertain:
       mayRunElsewhere || (lost !== undefined && (configuration.fencing.enabled || inGracePeriod.includes(lost.name))),
     lastUpAgoMs: isLostOrFenced ? msSinceLastHeard(view, placed, record.name) : sinceStopMs,
@@ -634,6 +640,7 @@ function outageCause({ state, configuration }: ServiceView, absence: Absence): O
     lastNode: record?.name ?? null,
     lastNodeState: record ? unavailability(state, record) : null,
     ...(!record && placed.clone?.promotion && { unpromoted: placed.primitive.id }),
+    ...(wentDownUnmonitored(state, names) && { foundDown: placed.primitive.id }),
     startingOn: start?.node ?? null,
     blockedBy: wait?.why ?? null,
     ...(wait?.awaits?.event === 'fencing' && { lostNode: wait.awaits.node }),

@@ -19,6 +19,7 @@ import {
 } from './event-subjects.ts';
 import {
   combinedOutage,
+  faultStartOf,
   foldEvents,
   incidentPhases,
   incidentSteps,
@@ -134,7 +135,8 @@ function summaryOf(source: Source, incident: Grouped): Incident {
 
 function incidentMatcher(source: Source, query: IncidentQuery): (incident: Grouped) => boolean {
   const { resource, node, since, until, only } = query;
-  const text = query.search?.trim().toLowerCase() ?? '';
+  // A number stays with its word, because nearly every event has a 0 somewhere, and few have "link 0".
+  const words = query.search?.toLowerCase().match(/\S+(?: \d+(?!\S))?/g) ?? [];
   const service = resource === undefined ? '' : topLevelName(source.configuration, resource);
   const isOfResource = eventMatcher(source.configuration, resource === undefined ? {} : { resource });
   const overlaps = (fromMs: number, toMs: number | null): boolean =>
@@ -143,7 +145,10 @@ function incidentMatcher(source: Source, query: IncidentQuery): (incident: Group
   const isInRange = (incident: Grouped): boolean => {
     const { outage, events, group } = incident;
     if (only !== 'outages')
-      return overlaps(eventMs(group.cause), isOngoing(source, incident) ? null : eventMs(events.at(-1) ?? group.cause));
+      return overlaps(
+        Date.parse(faultStartOf(group.cause)),
+        isOngoing(source, incident) ? null : eventMs(events.at(-1) ?? group.cause),
+      );
     return (
       outage !== null && overlaps(Date.parse(outage.startedAt), outage.endedAt ? Date.parse(outage.endedAt) : null)
     );
@@ -153,11 +158,11 @@ function incidentMatcher(source: Source, query: IncidentQuery): (incident: Group
     const services = incident.outage?.services ?? [];
     // Probes touch every resource and node, and an alert can also name the services of another incident.
     const own = incident.events.filter((entry) => !isRoutineEvent(entry) && entry.kind !== 'service-down');
-    const hasText = (each: string): boolean => each.toLowerCase().includes(text);
+    const hasText = (each: string): boolean => words.every((word) => each.toLowerCase().includes(word));
     return (
       (resource === undefined || services.includes(service) || (only !== 'outages' && own.some(isOfResource))) &&
       (node === undefined || own.some((entry) => namedIn(entry, 'node').includes(node))) &&
-      (text === '' || services.some(hasText) || incident.events.some((entry) => hasText(messageOf(entry))))
+      (words.length === 0 || services.some(hasText) || incident.events.some((entry) => hasText(messageOf(entry))))
     );
   };
 }

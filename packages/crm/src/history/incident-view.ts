@@ -2,6 +2,7 @@
 
 import type { IncidentOutage, IncidentPhase, IncidentStep } from '@nyx/contract';
 import { assert, toEnglish } from '@nyx/foundation';
+import { linkDownStart } from '../replicated/reporting/link-outages.ts';
 import { isoTime } from '../replicated/state/writer.ts';
 import { messageOf, type StoredEntry } from '../reporting/catalog.ts';
 import { linkEnds } from './conditions.ts';
@@ -37,7 +38,10 @@ function ownPart(entry: StoredEntry, { outages }: EventGroup): StoredEntry {
   const outage = combinedOutage(own);
   if (!outage?.endedAt || own.length === namedIn(entry, 'resource').length) return entry;
   const { services, downtimeMs, estimated: isEstimated, endedAt: at } = outage;
-  const parameters = { services, nodes: [], downtimeMs, isEstimated };
+  const totals = own
+    .filter(isReal)
+    .map(({ service, downtimeMs, isEstimated }) => ({ service, downtimeMs, isEstimated }));
+  const parameters = { services, nodes: [], totals, downtimeMs, isEstimated };
   return { ...entry, at, node: null, resource: services[0] ?? null, parameters, data: {} };
 }
 
@@ -83,12 +87,17 @@ export function foldEvents(entries: readonly StoredEntry[]): StoredEntry[][] {
   return [...folds.values()];
 }
 
+/** Dates the loss of a node or link from its last reply. With a slow timing profile, its event is half a minute later. */
+export function faultStartOf(entry: StoredEntry): string {
+  if (entry.kind === 'link-down') return linkDownStart(entry);
+  return entry.kind === 'node-lost' ? isoTime(eventMs(entry) - Number(entry.data.silentMs ?? 0)) : entry.at;
+}
+
 export function stepOfFold(fold: readonly StoredEntry[]): IncidentStep {
   const [first, last] = [fold[0], fold.at(-1)];
   assert(first && last, 'a fold has an event');
-  const { seq, at, data } = first;
   const [count, level] = [fold.length, eventLevel(first)];
-  return { seq, at: String(data.since ?? at), lastAt: last.at, count, level, message: messageOf(first) };
+  return { seq: first.seq, at: faultStartOf(first), lastAt: last.at, count, level, message: messageOf(first) };
 }
 
 /** Returns the folded events. If a link has failed again, that is repeated, so that the list does not end with its recovery. */
@@ -123,7 +132,7 @@ function waitsIn(entries: readonly StoredEntry[]): IncidentPhase[] {
       const phase = running(kind, subject);
       const loss = entries.find((each) => each.kind === 'node-lost' && each.node === subject && each.seq < entry.seq);
       if (begins && !phase)
-        phases.push({ kind, subject, ...NO_OPERATION, startedAt: String(entry.data.since ?? entry.at), endedAt: null });
+        phases.push({ kind, subject, ...NO_OPERATION, startedAt: faultStartOf(entry), endedAt: null });
       else if (!begins && phase) phase.endedAt = entry.at;
       // No attempt is logged while the cluster waits for a watchdog, or for an operator because there is no device.
       else if (!begins && loss && entry.kind !== 'node-joined' && !phases.some((each) => each.subject === subject))

@@ -2,6 +2,7 @@
 
 import { t } from '@nyx/foundation';
 import type { Effects, InputOf } from '../effects.ts';
+import { featureLevelRefusal } from '../replicated/apply/feature-level.ts';
 import type { Observed } from '../replicated/messages/messages.ts';
 import type { Replica } from '../replicated/replica.ts';
 import { guarded } from '../replicated/reporting/guard.ts';
@@ -103,10 +104,12 @@ export class MemberReports {
   /** Reports the links whose recorded state is out of date. A report that is in transit is not repeated in its epoch. */
   reportLinks(effects: Effects): void {
     const { state, epoch, inSync } = this.#replica;
+    const isDated = featureLevelRefusal(state, 2) === null;
     const links =
-      (inSync && guarded(state, 'comparing the links', () => unrecordedLinks(state, this.#self, this.#ring.links))) ||
+      (inSync &&
+        guarded(state, 'comparing the links', () => unrecordedLinks(state, this.#self, this.#ring.links, isDated))) ||
       [];
-    const report = JSON.stringify([epoch, links]);
+    const report = JSON.stringify([epoch, links.map(({ silentMs: _, ...link }) => link)]);
     if (links.length > 0 && report !== this.#sentLinks) this.observe({ links }, effects);
     this.#sentLinks = report;
   }

@@ -62,6 +62,8 @@ export type OutageCause = Readonly<
       lastNodeState: UnavailableNode['state'] | null;
       /** A promotable resource that has had no primary yet. Its replicas may run. */
       unpromoted?: string;
+      /** A resource that the probes at the end of maintenance mode have found down. */
+      foundDown?: string;
       startingOn: string | null;
       /** The reason, if the resource is blocked. */
       blockedBy: Phrase | null;
@@ -124,7 +126,11 @@ function describeFailedOperation({
 type StopCause = Extract<OutageCause, { type: 'stopped' }>;
 
 /** An alert names only the service and not its parts, so a plural pronoun would have nothing to refer to. */
-function describeLastNode({ lastNode: node, lastNodeState: state, unpromoted }: StopCause, isOne: boolean): string {
+function describeLastNode(
+  { lastNode: node, lastNodeState: state, unpromoted, foundDown }: StopCause,
+  isOne: boolean,
+): string {
+  if (foundDown) return t`${foundDown} was found down when maintenance mode ended.`;
   if (unpromoted) return t`${unpromoted} has never been promoted.`;
   if (node === null) return isOne ? t`It has never been started.` : t`The resources have never been started.`;
   if (state === null) return isOne ? t`It was running on ${node}.` : t`The resources were running on ${node}.`;
@@ -153,6 +159,24 @@ function describeDowntime(ms: number | null, isEstimated: boolean): string {
   return isEstimated ? t`Estimated downtime: about ${time}.` : t`Clients got errors or no response for ${time}.`;
 }
 
+type Downtime = Pick<OutagePeriod, 'service' | 'downtimeMs' | 'isEstimated'>;
+
+/** An alert may be read on a phone, so it gives only the longest downtimes. */
+const DOWNTIMES_MAX = 5;
+
+/** Gives each service its own downtime. Services share a sentence if it is true of all of them. */
+function describeDowntimes({ downtimeMs, isEstimated, periods, totals = periods }: Ended): string {
+  const longestFirst = totals.toSorted(
+    (one, other) => (other.downtimeMs ?? Number.MAX_VALUE) - (one.downtimeMs ?? Number.MAX_VALUE),
+  );
+  const groups = [...Map.groupBy(longestFirst, (each) => describeDowntime(each.downtimeMs, each.isEstimated))];
+  if (groups.length <= 1) return describeDowntime(downtimeMs, isEstimated);
+  return joinSentences([
+    ...groups.slice(0, DOWNTIMES_MAX).map(([text, own]) => t`${listed(own.map(({ service }) => service))}: ${text}`),
+    groups.length > DOWNTIMES_MAX ? t`The other services were down for a shorter time.` : null,
+  ]);
+}
+
 function describeReturn(services: Names, nodes: Names, wasDown: boolean): string {
   const [names, places, isOne] = [listed(services), listed(nodes), services.length === 1];
   if (nodes.length === 0) return isOne ? t`${names} is running again.` : t`${names} are running again.`;
@@ -178,7 +202,14 @@ export interface OutagePeriod {
 }
 
 /** `periods` has the cause and the times for each service. The other times are those of the longest outage. */
-type Ended = { services: Names; periods: readonly OutagePeriod[]; downtimeMs: number | null; isEstimated: boolean };
+type Ended = {
+  services: Names;
+  periods: readonly OutagePeriod[];
+  /** If an alert sums up several outages of a service: the total of each service. */
+  totals?: readonly Downtime[];
+  downtimeMs: number | null;
+  isEstimated: boolean;
+};
 
 /** `onlyProbed` has the services whose client probe succeeds, although not all of their resources are known to run. */
 type Probed = { onlyProbed?: Names };
@@ -211,7 +242,7 @@ type Recovery = Ended &
   };
 
 function describeRecovery(recovery: Recovery): string {
-  const { services, nodes, downtimeMs, isEstimated, stopped, interrupted, fenced, count, onlyProbed } = recovery;
+  const { services, nodes, downtimeMs, stopped, interrupted, fenced, count, onlyProbed } = recovery;
   const running = services.filter((name) => !interrupted?.includes(name));
   const present = onlyProbed
     ? t`The client probe of ${listed(running)} succeeds, but not all resources are known to run. If another server is answering, the outage continues.`
@@ -221,7 +252,7 @@ function describeRecovery(recovery: Recovery): string {
     interrupted ? t`${listed(interrupted)} recovered.` : null,
     stopped ? t`Stopped on purpose: ${listed(stopped)}.` : null,
     count ? t`There were ${count} outages in a row.` : null,
-    onlyProbed ? null : describeDowntime(downtimeMs, isEstimated),
+    onlyProbed ? null : describeDowntimes(recovery),
     recovery.mayBeLonger && !onlyProbed
       ? t`That leaves out the time in which only the client probe succeeded. If another server was answering, the outage was longer.`
       : null,
@@ -236,8 +267,8 @@ export const SERVICE_EVENTS = {
     'outage',
     ({ services, cause }) => t`${listed(services)}: ${describeOutageCause(cause, services.length)}`,
   ),
-  'outage-ended': event<Ended>('outage', ({ services, downtimeMs, isEstimated }) =>
-    joinSentences([t`The outage of ${listed(services)} has ended.`, describeDowntime(downtimeMs, isEstimated)]),
+  'outage-ended': event<Ended>('outage', (ended) =>
+    joinSentences([t`The outage of ${listed(ended.services)} has ended.`, describeDowntimes(ended)]),
   ),
   'possible-outage-began': event<{ service: string; startMs: number }>(
     'outage',

@@ -46,3 +46,24 @@ test('a link outage keeps its start while the event log turns over', () => {
 test('silence on all links is not reported as failed links', () => {
   expect(unrecordedLinks(settledState(), 'alpha', ring('down', 'down'))).toEqual([]);
 });
+
+test.each([
+  [true, 5000],
+  [false, 40_000],
+])(
+  'with feature level 2 (%s), a link outage begins at its last reply, and its event keeps its time',
+  (isDated, startMs) => {
+    const state = settledState();
+    const writer = { by: 'alpha', epochMs: 40_000 };
+    const context = { state, sender: 'alpha', members: ['alpha', 'beta'], writer } as unknown as ApplyContext;
+    const views = ring('up', 'down').map((each) => (each.state === 'down' ? { ...each, repliedMsAgo: 35_000 } : each));
+    const links = unrecordedLinks(state, 'alpha', views, isDated);
+    applyObserved(context, { type: 'observed', quorum: null, links, absent: [], silentMs: {} });
+    expect(linkDownSince(state, 1, 'alpha', 'beta')).toBe(isoTime(startMs));
+    expect(clusterHistory({ state, configuration: null }, []).incident(reportingOf(state).lastSeq)).toMatchObject({
+      cause: { at: isoTime(startMs) },
+      phases: [{ kind: 'link', startedAt: isoTime(startMs) }],
+      events: [{ at: isoTime(40_000) }],
+    });
+  },
+);

@@ -237,3 +237,81 @@ describe('an outage', () => {
     expect(problemsOf(scene).filter(({ outage, cause }) => !outage && !cause.message.includes('standby'))).toEqual([]);
   });
 });
+
+describe('the end of maintenance mode', () => {
+  function afterMaintenance(during: (scene: Scene) => void): Scene {
+    const scene = Scene.started();
+    for (const begins of [true, false]) {
+      scene.ask('node-2', { type: 'maintenance', begins, nodes: [], resources: [] });
+      scene.settle();
+      if (begins) during(scene);
+      scene.runFor(25_000);
+    }
+    scene.expectService('node-1');
+    return scene;
+  }
+
+  it.each(GROUP)('lists an outage of unknown duration if %s has died meanwhile', (resource) => {
+    expect(outagesOf(afterMaintenance((scene) => scene.crash(resource)))).toMatchObject([
+      {
+        cause: { message: expect.stringContaining(`${resource} was found down when maintenance mode ended`) },
+        outage: { services: ['service'], endedAt: expect.any(String), downtimeMs: null },
+      },
+    ]);
+  });
+
+  it.each([
+    ['nothing has changed', {}],
+    ['it restarts a resource whose parameters have changed', { variants: { address: 2 } }],
+  ])('is no fault if %s', (_, terms) => {
+    const configure = { type: 'configure', document: document('', 2, terms), origin: 'new.yaml' } as const;
+    const scene = afterMaintenance((each) => each.ask('node-2', configure));
+    expect([scene.alerts, outagesOf(scene).filter(({ outage }) => outage?.downtimeMs === null)]).toEqual([[], []]);
+  });
+});
+
+it('dates the loss of a node from its last reply, and its event from the new membership', () => {
+  const scene = Scene.started({ hasLinks: true, devicesReportPower: false });
+  scene.lose('node-1');
+  const [incident] = outagesOf(scene);
+  const [loss] = incident?.events ?? [];
+  expect(loss?.data.silentMs).toBeGreaterThan(0);
+  expect(Date.parse(loss?.at ?? '') - Date.parse(incident?.cause.at ?? '')).toBe(loss?.data.silentMs);
+});
+
+it('finds an incident by words that its event has in another order', () => {
+  const scene = Scene.started();
+  scene.ask('node-2', { type: 'standby', nodes: ['node-1'], stopServices: false });
+  scene.settle();
+  const found = (search: string) => historyOf(scene).incidents({ search }).length;
+  expect(['node-1 standby', ' STANDBY  node-1', 'node-1 standby quorum'].map(found)).toEqual([1, 1, 0]);
+});
+
+it('gives each service of a recovery alert its own downtime', () => {
+  let isSlow = false;
+  const scene = Scene.started({
+    document: WITH_MAIL,
+    agent: ({ resource, operation }) =>
+      isSlow && operation === 'start' ? { durationMs: resource === 'mail' ? 8000 : 2000 } : null,
+  });
+  isSlow = true;
+  scene.crash('web');
+  scene.crash('mail');
+  scene.runFor(90_000);
+  expect(scene.alerts.at(-1)).toMatch(/mail: Estimated downtime: about [^:]*\. service: Estimated downtime: about/);
+});
+
+it('keeps the alert about a lasting failure in the incident of that failure', () => {
+  let isBroken = false;
+  const scene = Scene.started({
+    agent: ({ resource, operation }, node) =>
+      isBroken && resource === 'web' && operation === 'start' && node === 'node-1' ? { exitCode: 1 } : null,
+  });
+  isBroken = true;
+  scene.crash('web');
+  scene.runFor(200_000);
+  const [incident, ...others] = problemsOf(scene);
+  expect(others).toEqual([]);
+  expect(codesIn(historyOf(scene).incident(incident?.id ?? 0)?.events)).toContain('problem-found');
+  expect(historyOf(scene).incidents({ resource: 'web', only: 'problems' })).toEqual([incident]);
+});

@@ -1,5 +1,6 @@
 /** Builds the events about outages and problems. Their texts are in `reporting/service-events.ts`. */
 
+import { withoutNumber } from '@nyx/config';
 import type { HealthProblem } from '@nyx/contract';
 import { kindOfProblem } from '@nyx/contract/problem-kinds';
 import { inParagraphs, joinSentences, t } from '@nyx/foundation';
@@ -129,9 +130,9 @@ const wasOnlyProbed = (state: ClusterState, { subject, causeSeq }: ServiceIncide
 
 /** The recovery alert. If it is the first alert about the outage, it also gives the cause. */
 export function backEntry(state: ClusterState, outages: readonly EndedOutage[], healths: Healths): Entry {
-  const totals = outages.map((each) => outagesUpTo(each, each.period));
+  const totals = outages.map((each) => ({ service: each.subject, ...outagesUpTo(each, each.period) }));
   const count = Math.max(...totals.map((each) => each.count));
-  const times = { ...timesOf(outages, totals), ...(count > 1 && { count }) };
+  const times = { ...timesOf(outages, totals), ...(count > 1 && { count, totals }) };
   const running = times.services.map((name) => healths.get(name)).filter((health) => health?.is === 'up');
   const nodes = [...new Set(running.flatMap(({ node }) => node ?? []))];
   const stopped = running.flatMap(({ stoppedMembers = [] }) => stoppedMembers);
@@ -182,7 +183,16 @@ export const endedEntry = (outages: readonly EndedOutage[]): Entry => ({
   data: recoveryTime(outages),
 });
 
+/** Returns the event of the failed operation that one of the problems describes, so that both are in one incident. */
+const failureBehind = (state: ClusterState, problems: readonly HealthProblem[]): StoredEntry | undefined =>
+  entriesOfKind(state, 'failure').findLast(({ node, resource }) =>
+    problems.some(
+      ({ failure }) => failure?.node === node && withoutNumber(failure.resource) === withoutNumber(resource ?? ''),
+    ),
+  );
+
 export function problemEntry(
+  state: ClusterState,
   incidents: readonly ServiceIncident[],
   problems: readonly HealthProblem[],
   healths: Healths,
@@ -199,7 +209,7 @@ export function problemEntry(
     event: { code: 'problem-found', parameters },
     node: incidents[0]?.node ?? null,
     resource: null,
-    cause: null,
+    cause: failureBehind(state, problems)?.seq ?? null,
     data: { subjects: subjectsOf(incidents).join(', '), ...beginningTime(incidents) },
   };
 }

@@ -3,7 +3,7 @@
 import { serviceLayout } from '@nyx/config';
 import type { HealthProblem } from '@nyx/contract';
 import { PROBE_GAP_MS } from '../../health/client-probes.ts';
-import type { ServiceHealth } from '../../health/services.ts';
+import { type ServiceHealth, wasFoundDown } from '../../health/services.ts';
 import type { IncidentUpdate, ServiceIncident } from '../../replicated/messages/alert-messages.ts';
 import { reportingOf } from '../../replicated/reporting/journal.ts';
 import type { ConfiguredState } from '../../replicated/state/cluster-state.ts';
@@ -71,7 +71,7 @@ export function reportsOf(view: MeasuringView, review: IncidentReview, facts: Fa
   const found = review.outagesToReport.filter((each) => !isOfService(each));
   const named = found.flatMap(({ subject }) => alertable.get(subject) ?? []);
   for (const incident of found) noteAsked(incident, alertable.get(incident.subject));
-  if (found.length > 0) entries.push(problemEntry(found, named, healths));
+  if (found.length > 0) entries.push(problemEntry(view.state, found, named, healths));
   const resolved = review.recoveriesToReport.filter((each) => !isOfService(each));
   const remaining = (problems ?? []).filter(({ acknowledgment, nextStep }) => acknowledgment === null && nextStep);
   const alerted = [...reportingOf(view.state).incidents.filter(isAlerted), ...found].map(({ subject }) => subject);
@@ -86,7 +86,7 @@ function beginnings({ state }: ConfiguredState, review: IncidentReview, healths:
   return review.incidents.flatMap((incident) => {
     const health = healths.get(incident.subject);
     const cause = !open.has(incident.subject) && incident.causeSeq === null && health?.is === 'down' && health.cause;
-    return cause && UNLOGGED_CAUSES.includes(cause.type) ? [beganEntry(incident, cause)] : [];
+    return cause && (UNLOGGED_CAUSES.includes(cause.type) || wasFoundDown(cause)) ? [beganEntry(incident, cause)] : [];
   });
 }
 

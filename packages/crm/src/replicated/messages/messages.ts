@@ -439,6 +439,8 @@ export const Observed = Type.Object({
       up: Type.Boolean(),
       localAddress: Type.String(),
       peerAddress: Type.String(),
+      /** For how long a link that is down has had no reply. From feature level 2. */
+      silentMs: Type.Optional(Type.Number()),
     }),
   ),
   absent: Type.Array(AbsentNode),

@@ -16,7 +16,7 @@ export interface LinkOutage {
   readonly link: number;
   /** The two ends, sorted by name. */
   readonly nodes: readonly [string, string];
-  /** When the outage was first logged, in ISO 8601. It does not change while the link stays down. */
+  /** When the link last replied, in ISO 8601. It does not change while the link stays down. */
   readonly since: string;
 }
 
@@ -25,7 +25,9 @@ const REPEAT_AFTER_ENTRIES = 0.75 * JOURNAL_MAX;
 
 const endsOf = (one: string, other: string): LinkOutage['nodes'] => (one < other ? [one, other] : [other, one]);
 const keyOf = (link: unknown, one: string, other: string): string => `${link} ${endsOf(one, other).join(' ')}`;
-const sinceOf = ({ at, data }: StoredEntry): string => String(data.since ?? at);
+
+/** Returns when the link of a `link-down` event last replied. Only an event that is logged again has `since`. */
+export const linkDownStart = ({ at, data }: StoredEntry): string => String(data.since ?? data.repliedAt ?? at);
 
 /** Returns the last `link-down` event of each link that has not come up since. */
 function downEvents(state: ClusterState): ReadonlyMap<string, StoredEntry> {
@@ -40,7 +42,7 @@ function downEvents(state: ClusterState): ReadonlyMap<string, StoredEntry> {
 /** Returns when a link that is recorded as down went down, or `null` if it is not recorded as down. */
 export function linkDownSince(state: ClusterState, link: number, one: string, other: string): string | null {
   const entry = downEvents(state).get(keyOf(link, one, other));
-  return entry ? sinceOf(entry) : null;
+  return entry ? linkDownStart(entry) : null;
 }
 
 /** Returns the configured links that are down between two online nodes. Equal on all members that are in sync. */
@@ -51,24 +53,31 @@ export function linkOutages({ state, configuration }: ConfiguredState): LinkOuta
     .map((entry) => ({
       link: Number(entry.data.link),
       nodes: endsOf(entry.by, entry.node ?? ''),
-      since: sinceOf(entry),
+      since: linkDownStart(entry),
     }))
     .filter(({ link, nodes }) => nodes.every((name) => uses(name, link)));
 }
 
 /**
  * Returns the links of `self` whose state in the ring differs from the recorded one. Of two online nodes, the one with
- * the lower name reports. Silence on all links is the loss of a node, which has its own event.
+ * the lower name reports. Silence on all links is the loss of a node, which has its own event. `isDated` allows
+ * the field that needs feature level 2.
  */
-export function unrecordedLinks(state: ClusterState, self: string, links: readonly LinkView[]): Observed['links'] {
+export function unrecordedLinks(
+  state: ClusterState,
+  self: string,
+  links: readonly LinkView[],
+  isDated = true,
+): Observed['links'] {
   if (!isNodeOnline(state, self)) return [];
   const down = downEvents(state);
-  return links.flatMap(({ peer, link, state: actual, localAddress, peerAddress }) => {
+  return links.flatMap(({ peer, link, state: actual, localAddress, peerAddress, repliedMsAgo }) => {
     const recorded = down.get(keyOf(link, self, peer));
     const up = actual === 'up';
     const isRecorded = recorded ? !up && reportingOf(state).lastSeq - recorded.seq < REPEAT_AFTER_ENTRIES : up;
     if (isRecorded || !isNodeOnline(state, peer)) return [];
     const isReachable = links.some((other) => other.peer === peer && other.state === 'up');
-    return self < peer && isReachable ? [{ peer, link, up, localAddress, peerAddress }] : [];
+    const silence = isDated && repliedMsAgo !== undefined && { silentMs: repliedMsAgo };
+    return self < peer && isReachable ? [{ peer, link, up, localAddress, peerAddress, ...silence }] : [];
   });
 }

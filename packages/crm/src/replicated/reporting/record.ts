@@ -10,11 +10,11 @@ import type { Fencing } from '../messages/fencing-messages.ts';
 import type { MessageOf, Observed, Summary } from '../messages/messages.ts';
 import type { RetryProgress } from '../messages/retry-messages.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
-import type { OperationInFlight } from '../state/instance.ts';
+import type { Instance, OperationInFlight } from '../state/instance.ts';
 import { mayRun, operationsInFlight } from '../state/instance-queries.ts';
 import type { Bookmark, ReportingData } from '../state/reporting-data.ts';
 import { JOURNAL_MAX, noWork } from '../state/reporting-data.ts';
-import type { Writer } from '../state/writer.ts';
+import { isoTime, type Writer } from '../state/writer.ts';
 import { networkFailureBehind, noteArrival, noteDecided, unfitSeq } from './causes.ts';
 import { endRevokedUses, forgetCheckedUses, mergeCredentialUses, noteCredentialUse } from './credential-uses.ts';
 import { guarded } from './guard.ts';
@@ -84,13 +84,17 @@ export const recordBookmark = recorder(
 export const recordLinks = recorder(
   'logging a link',
   ({ state, writer, sender }: ReportingContext, links: Observed['links']) => {
-    for (const { link, up, peer, localAddress: address, peerAddress } of links) {
+    for (const { link, up, peer, localAddress: address, peerAddress, silentMs } of links) {
       const since = up ? null : linkDownSince(state, link, sender, peer);
       appendEntry(state, writer, {
         code: up ? 'link-up' : 'link-down',
         parameters: { link, node: sender, address, peer, peerAddress },
         node: peer,
-        data: { link, from: sender, ...(since === null ? {} : { since }) },
+        data: {
+          link,
+          from: sender,
+          ...(since === null ? silentMs !== undefined && { repliedAt: isoTime(writer.epochMs - silentMs) } : { since }),
+        },
       });
     }
   },
@@ -173,6 +177,18 @@ export const recordAdditions = recorder('noting new resources', (state: ClusterS
   const { work } = reportingOf(state);
   work.added = [...work.added, ...ids];
 });
+
+/** Notes the instances that were running when their maintenance mode began, and are about to be probed. */
+export const recordMaintenanceEnd = recorder(
+  'noting the end of maintenance mode',
+  (state: ClusterState, released: readonly Instance[]) => {
+    const { work, lastSeq } = reportingOf(state);
+    const resources = [
+      ...new Set([...(work.released?.resources ?? []), ...released.filter(mayRun).map(({ resource }) => resource)]),
+    ];
+    if (resources.length > 0) work.released = { resources, afterSeq: work.released?.afterSeq ?? lastSeq };
+  },
+);
 
 /** An outage continues under the service's new name. Services that are merged share one incident. */
 export const recordRenames = recorder(

@@ -68,6 +68,8 @@ const Work = Type.Object({
    * was unplanned.
    */
   ranBefore: ReadonlyList(Text),
+  /** The resources that counted as running when their maintenance mode ended, and the last event before that. */
+  released: Type.Optional(ReadonlyFields({ resources: ReadonlyList(Text), afterSeq: Count })),
   /** The primitives that were added to the configuration, unless they replace members of their group. */
   added: ReadonlyList(Text),
 });

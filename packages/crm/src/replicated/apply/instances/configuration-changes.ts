@@ -9,7 +9,7 @@ import {
   topLevelOf,
   withoutNumber,
 } from '@nyx/config';
-import { recordAdditions } from '../../reporting/record.ts';
+import { recordAdditions, recordMaintenanceEnd } from '../../reporting/record.ts';
 import { cleanUpAfterChange, primariesOf } from '../../rules/stale-replicas.ts';
 import { type ClusterState, type CommittedState, isNodeOnline, withCommitted } from '../../state/cluster-state.ts';
 import { cleanUpInstances } from '../../state/failures.ts';
@@ -108,5 +108,6 @@ function probeAfterMaintenance(
       ({ node }) => maintenanceOf(before, placed, node) && !maintenanceOf(now, placed, node),
     ),
   );
+  recordMaintenanceEnd(state, released);
   cleanUpAfterChange({ state, configuration }, released);
 }
