@@ -32,6 +32,7 @@ export const MINUTES: Readonly<Record<string, number>> = {
   [inLab('operation/doctor')]: 3,
   [inLab('recipes/applications')]: 3,
   [inLab('console/console-tasks')]: 3,
+  [inLab('console/console-faults')]: 3,
   [inLab('operation/pending-settings')]: 3,
   [inLab('witness/witness-guide')]: 3,
   [inLab('failover/vm-cluster')]: 3,

@@ -24,7 +24,7 @@ function Screen({ view }: { readonly view: StatusView }) {
     case 'incidents':
       return (
         <LazyScreen
-          key="incidents"
+          name="incidents"
           load={async () => (await import('./screens/incidents.tsx')).IncidentsScreen}
           status={view}
         />
@@ -32,7 +32,7 @@ function Screen({ view }: { readonly view: StatusView }) {
     case 'simulate':
       return (
         <LazyScreen
-          key="simulate"
+          name="simulate"
           load={async () => (await import('./screens/simulate.tsx')).SimulateScreen}
           status={view}
         />
@@ -40,18 +40,22 @@ function Screen({ view }: { readonly view: StatusView }) {
     case 'configuration':
       return (
         <LazyScreen
-          key="configuration"
+          name="configuration"
           load={async () => (await import('./screens/configuration.tsx')).ConfigurationScreen}
           status={view}
         />
       );
     case 'admin':
       return (
-        <LazyScreen key="admin" load={async () => (await import('./screens/admin.tsx')).AdminScreen} status={view} />
+        <LazyScreen name="admin" load={async () => (await import('./screens/admin.tsx')).AdminScreen} status={view} />
       );
     case 'health':
       return (
-        <LazyScreen key="health" load={async () => (await import('./screens/health.tsx')).HealthScreen} status={view} />
+        <LazyScreen
+          name="health"
+          load={async () => (await import('./screens/health.tsx')).HealthScreen}
+          status={view}
+        />
       );
   }
 }
@@ -77,10 +81,18 @@ function Page() {
       </div>
       <ActDialog status={view} />
       {openForm.value && mayConfigure() ? (
-        <LazyScreen load={async () => (await import('./forms/form-dialog.tsx')).FormDialog} status={view} />
+        <LazyScreen
+          name="form-dialog"
+          load={async () => (await import('./forms/form-dialog.tsx')).FormDialog}
+          status={view}
+        />
       ) : null}
       {isChangingPassword.value ? (
-        <LazyScreen load={async () => (await import('./forms/password-dialog.tsx')).PasswordDialog} status={view} />
+        <LazyScreen
+          name="password-dialog"
+          load={async () => (await import('./forms/password-dialog.tsx')).PasswordDialog}
+          status={view}
+        />
       ) : null}
       <Keys />
     </Fragment>

@@ -19,7 +19,10 @@ function decoded(part: string): string {
 }
 
 function read(): Place {
-  const [screen = '', kind = '', name = ''] = location.hash.replace(/^#\/?/, '').split('/').map(decoded);
+  const [screen = '', kind = '', name = ''] = location.hash
+    .replaceAll(/^#\/?|\?.*/g, '')
+    .split('/')
+    .map(decoded);
   const known = SCREENS.find((each) => each === screen) ?? 'cluster';
   return { screen: known, panel: (kind === 'node' || kind === 'resource') && name !== '' ? { kind, name } : null };
 }
@@ -28,6 +31,15 @@ export const place = signal<Place>(read());
 addEventListener('hashchange', () => {
   place.value = read();
 });
+
+/** Returns the filters of the current screen, which follow a question mark in the URL fragment. */
+export const filtersInUrl = (): URLSearchParams => new URLSearchParams(location.hash.split('?')[1]);
+
+/** Puts the filters that are set into the URL, so that they survive a reload and can be shared. */
+export function keepFilters(filters: Readonly<Record<string, string>>): void {
+  const query = new URLSearchParams(Object.entries(filters).filter(([, value]) => value !== '')).toString();
+  history.replaceState(null, '', `${location.hash.split('?')[0]}${query && `?${query}`}`);
+}
 
 /** Set until the search field of the History screen, which loads on demand, has taken the focus. */
 export const wantsSearch = signal(false);

@@ -44,7 +44,11 @@ export function dialogSignal<State>(closed: State): Signal<State> {
  */
 export const comesByLink = signal(location.hash.startsWith('#code='));
 
+/** True if the cluster has rejected the last session, and the user has not signed out here. */
+export const wasSessionEnded = signal(false);
+
 export function keepSession(next: Session | null): void {
+  wasSessionEnded.value = false;
   if (next === null) localStorage.removeItem(KEY);
   else localStorage.setItem(KEY, JSON.stringify(next));
   session.value = next;
@@ -139,7 +143,10 @@ export async function send(
   if (answer.ok) return answer;
   const problem = await parseResponse<Partial<Problem>>(answer).catch((): Partial<Problem> => ({}));
   // Sign out only if the rejected token is still the current one: another tab may have signed in again meanwhile.
-  if (answer.status === 401 && token !== undefined && session.value?.token === token && !isReplacing) keepSession(null);
+  if (answer.status === 401 && token !== undefined && session.value?.token === token && !isReplacing) {
+    keepSession(null);
+    wasSessionEnded.value = true;
+  }
   throw new ApiError(answer.status, problem.detail ?? texts().page.unreachable, problem.remedy);
 }
 

@@ -2,8 +2,8 @@
 import type { Locator, Page } from 'playwright-core';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { goTo } from '../../../tools/lab/clients/console-visitor.ts';
-import { canBrowse, useConsole } from '../support/console-fixture.ts';
-import { DEADLINE_MS } from '../support/lab-fixture.ts';
+import { canBrowse, pressInPanel, useConsole } from '../support/console-fixture.ts';
+import { DEADLINE_MS, otherThan } from '../support/lab-fixture.ts';
 
 const PRIMARY = 'nyx-primary';
 const PASSWORD = 'correct horse battery';
@@ -207,5 +207,106 @@ describe.skipIf(!canBrowse)('editing in the console', { timeout: 4 * DEADLINE_MS
       expect([button, await page.locator('dialog').count()]).toEqual([button, 0]);
       await goTo(page, '#/cluster');
     }
+  });
+
+  it('shows when a token was last used on any node, and explains an invalid name', async () => {
+    const { session } = fixture();
+    const { token } = await api().createToken('metrics', 'viewer');
+    const page = await openAdmin();
+    await rowOf(page, 'API tokens', 'metrics').getByText('no use recorded').waitFor();
+    const url = await fixture().visitor.urlOf(otherThan(session, PRIMARY));
+    await page.request.get(new URL('/api/v1/nodes', url).href, { headers: { authorization: `Bearer ${token}` } });
+    await rowOf(page, 'API tokens', 'metrics')
+      .getByText(/last used \d\d:\d\d/)
+      .waitFor();
+    expect((await session.nyxctl(PRIMARY, 'token', 'list')).stdout).toMatch(/^metrics .* never +\d{4}-.* UTC$/m);
+    await press(page, 'Add secret');
+    await page.getByLabel('Name').pressSequentially('my bmc');
+    await page.getByLabel('Value', { exact: true }).pressSequentially('hidden\n');
+    await page.getByRole('alert').getByText('begin with a letter or underscore').waitFor();
+  });
+
+  it('offers a secret that is not used yet, and leaves no password of a refused form behind', async () => {
+    await api().setSecret('spare', 'first');
+    const secrets = async () => (await api().secrets()).map(({ name }) => name);
+    const before = await secrets();
+    const page = await fixture().visitor.enter(PRIMARY, { reducedMotion: 'reduce' });
+    const dialog = page.getByRole('dialog');
+    await press(page, 'Add…');
+    await press(dialog, 'Fence device');
+    await dialog.getByLabel('Agent').pressSequentially('fence_ipmilan');
+    await dialog.getByRole('button', { name: 'fence_ipmilan', exact: true }).press('Enter');
+    const stored = dialog.getByLabel('Or use a stored secret for password', { exact: true });
+    await stored.getByRole('option', { name: 'spare' }).waitFor({ state: 'attached' });
+    for (const [label, value] of Object.entries({ Name: 'bmc', ip: '127.0.0.1', password: 'hidden' }))
+      await dialog.getByLabel(label, { exact: true }).pressSequentially(value);
+    await dialog.getByRole('checkbox', { name: PRIMARY }).check();
+    await press(dialog, 'Preview');
+    await dialog.getByText('nyxctl secret set').waitFor();
+    await configure(`${initial}# theirs\n`);
+    await press(dialog, 'Apply');
+    await dialog.getByRole('button', { name: 'Reload and keep my input' }).waitFor();
+    expect(await secrets()).toEqual(before);
+  });
+
+  it('removes a running resource only after its name is typed, and restores it although it was overtaken', async () => {
+    await configure(initial.replace('resources:\n', '$&  extra: { agent: ocf:heartbeat:Dummy }\n'));
+    const { version } = await api().configuration();
+    const page = await fixture().visitor.enter(PRIMARY, { reducedMotion: 'reduce' });
+    const dialog = page.getByRole('dialog');
+    await pressInPanel(page, 'resource/extra', 'Edit');
+    await dialog.locator('button:enabled', { hasText: 'Remove' }).press('Enter');
+    await dialog.getByLabel('Type extra to confirm').waitFor();
+    expect(await dialog.getByRole('button', { name: 'Remove' }).isDisabled()).toBe(true);
+    await dialog.getByLabel('Type extra to confirm').pressSequentially('extra\n');
+    await press(dialog, 'Close');
+
+    await goTo(page, '#/configuration');
+    await press(page.locator('.version', { hasText: `Version ${version}` }), 'Restore');
+    await dialog.getByText('start extra').waitFor();
+    await configure(`${initial}# theirs\n`);
+    await press(dialog, 'Restore');
+    await dialog.getByText('Only comments or formatting changed').waitFor();
+    await press(dialog, 'Preview again');
+    await dialog.getByText('start extra').waitFor();
+    await press(dialog, 'Restore');
+    await dialog.getByText('Applied as version').waitFor();
+    const last = (await api().events(0)).events.findLast(({ kind }) => kind === 'configuration');
+    expect(last?.message).toContain('the console');
+  });
+
+  it('lets a viewer type nothing in the editor, and says why the session has ended', async () => {
+    await api().putUser('reader', PASSWORD, 'viewer');
+    const { visitor } = fixture();
+    const { code } = await api().createSignInCode('reader');
+    const page = await visitor.open(await visitor.browse(), PRIMARY, `#code=${code}`);
+    await page.locator('.verdict').waitFor();
+    await goTo(page, '#/configuration');
+    await page.locator('.cm-content').click();
+    const before = await linesOf(page);
+    await page.keyboard.type('typed\n');
+    expect(await linesOf(page)).toEqual(before);
+    await api().endSessions('reader');
+    await page.getByRole('status').getByText('Your session has ended').waitFor();
+  });
+
+  it('loads a screen that was opened while the node was away, and keeps its filters through a reload', async () => {
+    const page = await fixture().visitor.enter(PRIMARY, { timezoneId: 'Asia/Tokyo' });
+    await page
+      .locator('.verdict')
+      .getByText(/^Since .* UTC\+9\.$/)
+      .waitFor();
+    await page.context().setOffline(true);
+    await Promise.all([
+      page.waitForEvent('requestfailed', (request) => !request.url().includes('/api/')),
+      page.keyboard.type('gs'),
+    ]);
+    await page.context().setOffline(false);
+    await page.locator('select[name="node"]').selectOption(PRIMARY);
+    await page.getByRole('searchbox').pressSequentially('joined nyx');
+    await page.waitForURL(/joined\+nyx/);
+    await page.reload();
+    expect(await page.locator('select[name="node"]').inputValue()).toBe(PRIMARY);
+    expect(await page.getByRole('searchbox').inputValue()).toBe('joined nyx');
   });
 });

@@ -1,6 +1,8 @@
 /** Test fixtures for the web console: a real browser and a real cluster. */
+
 import type { BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect } from 'vitest';
+import type { BringUpOptions } from '../../../tools/lab/bring-up.ts';
 import { SCENES } from '../../../tools/lab/clients/console-scenes.ts';
 import { goTo, Visitor } from '../../../tools/lab/clients/console-visitor.ts';
 import type { ClusterSession } from '../../../tools/lab/cluster-session.ts';
@@ -15,8 +17,11 @@ if (!hasBrowser) process.stderr.write('the tests of the console are skipped: chr
 export const canBrowse = canMakeNodes && hasBrowser;
 
 /** Starts a cluster and a browser for the enclosing `describe`, and returns their accessor. */
-export function useConsole(name: keyof typeof CONSOLE_CLUSTERS): () => { session: ClusterSession; visitor: Visitor } {
-  const cluster = useCluster({ ...CONSOLE_CLUSTERS[name], isWatched: false }, untilWhole);
+export function useConsole(
+  name: keyof typeof CONSOLE_CLUSTERS,
+  changes: Partial<BringUpOptions> = {},
+): () => { session: ClusterSession; visitor: Visitor } {
+  const cluster = useCluster({ ...CONSOLE_CLUSTERS[name], ...changes, isWatched: false }, untilWhole);
   let visitor: Visitor;
   beforeAll(async () => {
     visitor = await Visitor.begin(cluster());

@@ -78,7 +78,7 @@ export interface Routes {
   'POST registry/{key}/increment': { path: { key: string }; body: { by: number }; answer: RegistryEntry };
   'GET status/trends': { answer: { samples: Array<ClusterSample> } };
   'GET ring/trends': { answer: { links: Array<LinkTrend> } };
-  'GET tokens': { answer: { tokens: Array<TokenSummary> } };
+  'GET tokens': { answer: { tokens: Array<TokenSummary>; missingNodes: Array<string> } };
   'POST tokens': { body: { name: string; role: "viewer" | "operator" | "administrator"; user?: string | undefined; expiresIn?: string | undefined }; answer: CreatedToken };
   'DELETE tokens/{name}': { path: { name: string }; query?: { revision?: string | undefined }; answer: { changed: boolean; name: string | null } };
   'POST session': { body: { name?: string | undefined; password?: string | undefined; code?: string | undefined }; answer: CreatedSession };
@@ -468,7 +468,7 @@ type WhatIfAnswer = {
   differences: Array<{ resource: string; before: string; after: string; runsBefore: boolean; runsAfter: boolean }>;
   placements: Array<{ resource: string; before: Array<{ node: string; role: "Stopped" | "Started" | "Unpromoted" | "Promoted" }>; after: Array<{ node: string; role: "Stopped" | "Started" | "Unpromoted" | "Promoted" }>; impact: "none" | "interrupted" | "down" }>;
   lostNodes: Array<string>;
-  services: Array<{ id: string; impact: "none" | "interrupted" | "down"; from: Array<string>; to: Array<string> }>;
+  services: Array<{ id: string; impact: "none" | "interrupted" | "down"; alreadyDown: boolean; from: Array<string>; to: Array<string> }>;
   obstacle: string | null;
   uncertain: boolean;
   changes: Array<string>;
@@ -507,6 +507,7 @@ type TokenSummary = {
   createdAt: string;
   expiresAt: string | null;
   revision: string;
+  lastUsedAt: string | null;
 };
 type CreatedToken = {
   changed: boolean;

@@ -1,7 +1,14 @@
 /** The dialog that adds, edits or removes an entry of the configuration: a form, then a preview, then the result. */
 
-import { to } from '@nyx/api/requests';
-import type { EditableEntries, EntryChange, EntryDraftAnswer, FieldProblem, StatusView } from '@nyx/contract';
+import { type AnswerOf, to } from '@nyx/api/requests';
+import type {
+  EditableEntries,
+  EntryChange,
+  EntryDraftAnswer,
+  FieldProblem,
+  SITE_CERTIFICATE_SECRET,
+  StatusView,
+} from '@nyx/contract';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { FormButton, type FormSubject, openForm } from '../parts/edit-buttons.tsx';
 import { Modal } from '../parts/modal.tsx';
@@ -26,6 +33,9 @@ import {
   useLoaded,
 } from './review.tsx';
 
+/** It has the private key of the site certificate, which no agent needs. */
+const CERTIFICATE_SECRET: typeof SITE_CERTIFICATE_SECRET = 'nyx.site-certificate';
+
 interface StepProperties {
   readonly subject: FormSubject;
   readonly status: StatusView;
@@ -42,6 +52,7 @@ interface Preview extends EntryDraftAnswer {
 
 function PreviewStep({
   preview,
+  subject,
   back,
   status,
   reload,
@@ -55,6 +66,8 @@ function PreviewStep({
   if (result) return <DialogResult result={result} isBrief close={close} />;
   // The form moves on to a newer version only after the user has seen that there is one.
   const isOvertaken = isRefused && Math.max(plan.version, status.configuration.version) > data.base;
+  const stopsResource =
+    isRemoval && subject.noun === 'resource' && plan.consequences?.changes.some(({ interrupts }) => interrupts);
   const leave = async (): Promise<void> => {
     if (isOvertaken) await reload();
     back();
@@ -84,6 +97,7 @@ function PreviewStep({
         command={plan.changed ? command : ''}
         secrets={secrets}
         words={isRemoval ? t.remove : undefined}
+        nameToType={stopsResource ? subject.id : undefined}
         onApplied={setResult}
         onRefused={() => setRefused(true)}
       >
@@ -269,6 +283,13 @@ const Unavailable = ({ error, close }: { readonly error: ApiError | null; readon
   </>
 );
 
+/** Adds the stored secrets that the configuration does not use yet. */
+function withSecrets(entries: EditableEntries, stored: AnswerOf<'GET secrets'> | ApiError | null): EditableEntries {
+  if (stored === null || stored instanceof ApiError) return entries;
+  const names = stored.secrets.map(({ name }) => name).filter((name) => name !== CERTIFICATE_SECRET);
+  return { ...entries, secrets: [...new Set([...entries.secrets, ...names])].sort() };
+}
+
 export function FormDialog({ status }: { readonly status: StatusView }) {
   const t = formTexts();
   const [entries, setEntries] = useState<EditableEntries | ApiError | null>(null);
@@ -277,6 +298,8 @@ export function FormDialog({ status }: { readonly status: StatusView }) {
   useEffect(() => {
     void reload();
   }, []);
+  // The list waits for the other nodes, so the form opens without it.
+  const stored = useLoaded(to('GET secrets'));
   const subject = openForm.value;
   if (subject === null) return null;
   return (
@@ -290,7 +313,7 @@ export function FormDialog({ status }: { readonly status: StatusView }) {
         entries === null || entries instanceof ApiError ? (
           <Unavailable error={entries} close={close} />
         ) : (
-          <FormSteps key={subject} {...{ subject, status, entries, close, reload }} />
+          <FormSteps key={subject} entries={withSecrets(entries, stored)} {...{ subject, status, close, reload }} />
         )
       }
     </Modal>

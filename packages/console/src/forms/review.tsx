@@ -6,11 +6,15 @@ import type { ConfigurationChange, ConfigurationPlan, EntryDifference, FieldProb
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { withReason } from '../model/acts.ts';
+import { NameConfirmation } from '../parts/name-confirmation.tsx';
 import { PlanEffects } from '../parts/plan-effects.tsx';
 import { untilAnswered } from '../parts/queries.ts';
 import { ApiError, ask } from '../session.ts';
 import { formTexts } from '../texts/forms.ts';
 import { texts } from '../texts/index.ts';
+
+/** Makes the event log name the console as the source of a configuration. */
+export const ORIGIN = '@console';
 
 export const asApiError = (error: unknown): ApiError =>
   error instanceof ApiError ? error : new ApiError(0, texts().page.failed);
@@ -36,7 +40,7 @@ export const ProblemText = ({ problem: { severity, message, allowed, remedy } }:
   <p class="field-problem" role="alert" data-tone={severity === 'warning' ? 'warn' : 'bad'}>
     <b>{message}</b>
     {allowed ? <span>{formTexts().allowed(allowed)}</span> : null}
-    {remedy}
+    {remedy ? <span>{remedy}</span> : null}
   </p>
 );
 
@@ -128,6 +132,8 @@ interface ApplyProperties {
   /** The secrets to store first, by name. */
   readonly secrets?: Readonly<Record<string, string>>;
   readonly words?: string | undefined;
+  /** The name that the user must type first. */
+  readonly nameToType?: string | undefined;
   readonly onSent?: () => void;
   readonly onApplied: (result: AppliedChange) => void;
   readonly onRefused?: () => void;
@@ -135,28 +141,51 @@ interface ApplyProperties {
   readonly children: ComponentChildren;
 }
 
+/** Stores the secrets, and then applies the change. They are deleted again if the change has certainly not been applied. */
+async function applyChange(
+  change: ConfigurationChange,
+  secrets: Readonly<Record<string, string>>,
+  reason: string,
+): Promise<AppliedChange> {
+  const missingSecrets: [string, string][] = [];
+  let isSent = false;
+  try {
+    for (const [name, value] of Object.entries(secrets))
+      for (const node of (await ask(to('PUT secrets/{name}', { path: { name }, body: { value } }))).missingOn)
+        missingSecrets.push([name, node]);
+    isSent = true;
+    const answer = await ask(to('PUT configuration', { query: { wait: 'settled', reason }, body: change }));
+    return { ...answer, missingSecrets };
+  } catch (error) {
+    const { status } = asApiError(error);
+    // The names are unique to this draft, and the API refuses to delete a secret that is in use.
+    if (!isSent || (status >= 400 && status < 500))
+      await Promise.allSettled(
+        Object.keys(secrets).map((name) => ask(to('DELETE secrets/{name}', { path: { name } }))),
+      );
+    throw error;
+  }
+}
+
 export function ApplyForm(properties: ApplyProperties) {
-  const { change, command, secrets = {}, words, onSent, onApplied, onRefused, children } = properties;
+  const { change, command, secrets = {}, words, nameToType = '', onSent, onApplied, onRefused, children } = properties;
   const t = texts();
   const [reason, setReason] = useState('');
+  const [typed, setTyped] = useState('');
   const [isWorking, setWorking] = useState(false);
   const [error, setError] = useState<ApiError | null>(null);
   useEffect(() => {
     if (change) setError(null);
   }, [change?.document]);
+  const mayApply = change !== null && typed === nameToType && !isWorking;
   const apply = async (event: Event): Promise<void> => {
     event.preventDefault();
-    if (change === null || isWorking) return;
+    if (!mayApply) return;
     setWorking(true);
     setError(null);
     onSent?.();
     try {
-      const missingSecrets: [string, string][] = [];
-      for (const [name, value] of Object.entries(secrets))
-        for (const node of (await ask(to('PUT secrets/{name}', { path: { name }, body: { value } }))).missingOn)
-          missingSecrets.push([name, node]);
-      const query = { wait: 'settled', reason: reason.trim() } as const;
-      onApplied({ ...(await ask(to('PUT configuration', { query, body: change }))), missingSecrets });
+      onApplied(await applyChange(change, secrets, reason.trim()));
       setReason('');
     } catch (cause) {
       const failure = asApiError(cause);
@@ -167,6 +196,7 @@ export function ApplyForm(properties: ApplyProperties) {
   };
   return (
     <form class="apply" onSubmit={apply}>
+      {nameToType === '' ? null : <NameConfirmation name={nameToType} typed={typed} onInput={setTyped} />}
       <label>
         {t.ask.reason}
         <input value={reason} maxLength={1000} onInput={({ currentTarget }) => setReason(currentTarget.value)} />
@@ -174,7 +204,7 @@ export function ApplyForm(properties: ApplyProperties) {
       {error ? <ProblemText problem={error} /> : null}
       <footer>
         {isWorking ? null : children}
-        <button type="submit" class="main" disabled={change === null || isWorking}>
+        <button type="submit" class="main" disabled={!mayApply}>
           {isWorking ? formTexts().applying : (words ?? t.configuration.apply)}
         </button>
       </footer>

@@ -18,6 +18,7 @@ import {
   asApiError,
   DialogResult,
   differenceText,
+  ORIGIN,
   Pending,
   PlanView,
   useLoaded,
@@ -29,8 +30,15 @@ const DIFFERENCES_MAX = 6;
 const documentAt = async (version: number): Promise<string> =>
   (await ask(to('GET configuration/versions/{version}', { path: { version } }))).document;
 
-function Restore({ version, close }: { readonly version: number; readonly close: () => void }) {
-  const origin = `nyxctl config rollback ${version}`;
+interface RestoreProperties {
+  readonly version: number;
+  readonly current: number;
+  readonly close: () => void;
+}
+
+function Restore({ version, current, close }: RestoreProperties) {
+  const [round, setRound] = useState(0);
+  const [isRefused, setRefused] = useState(false);
   const [draft, setDraft] = useState<{ document: string; plan: ConfigurationPlan } | null>(null);
   const [error, setError] = useState<ApiError | null>(null);
   const [result, setResult] = useState<AppliedChange | null>(null);
@@ -38,22 +46,49 @@ function Restore({ version, close }: { readonly version: number; readonly close:
   useEffect(() => {
     const preview = async () => {
       const document = await documentAt(version);
-      return { document, plan: await ask(to('POST configuration/plan', { body: { document, origin } }), removal) };
+      return {
+        document,
+        plan: await ask(to('POST configuration/plan', { body: { document, origin: ORIGIN } }), removal),
+      };
     };
     untilAnswered(preview, removal)
       .then((answer) => (answer instanceof ApiError ? setError(answer) : setDraft(answer)))
       .catch((cause) => setError(asApiError(cause)));
-  }, []);
+  }, [round]);
   if (result) return <DialogResult result={result} close={close} />;
-  const change = draft?.plan.changed ? { document: draft.document, origin, base: draft.plan.version } : null;
+  const isOvertaken = isRefused && draft !== null && current > draft.plan.version;
+  const change =
+    draft?.plan.changed && !isOvertaken ? { document: draft.document, origin: ORIGIN, base: draft.plan.version } : null;
+  const reload = (): void => {
+    setDraft(null);
+    setRefused(false);
+    setRound(round + 1);
+  };
   return (
     <>
       <p>{formTexts().restoreDetail}</p>
       {draft ? <PlanView plan={draft.plan} /> : <Pending error={error} />}
-      <ApplyForm change={change} command={origin} words={formTexts().restore} onApplied={setResult}>
+      {isOvertaken ? (
+        <div class="merge">
+          <VersionsSince since={draft.plan.version} current={current} />
+        </div>
+      ) : null}
+      <ApplyForm
+        key={round}
+        change={change}
+        command={`nyxctl config rollback ${version}`}
+        words={formTexts().restore}
+        onApplied={setResult}
+        onRefused={() => setRefused(true)}
+      >
         <button type="button" class="quiet" autofocus onClick={close}>
           {texts().page.cancel}
         </button>
+        {isOvertaken ? (
+          <button type="button" class="main" onClick={reload}>
+            {formTexts().previewAgain}
+          </button>
+        ) : null}
       </ApplyForm>
     </>
   );
@@ -149,7 +184,7 @@ export function Versions({ current, take }: { readonly current: number; readonly
       </Card>
       {restored === null ? null : (
         <Modal title={t.restoreTitle(restored)} onClose={() => setRestored(null)}>
-          {(close) => <Restore version={restored} close={close} />}
+          {(close) => <Restore version={restored} current={current} close={close} />}
         </Modal>
       )}
     </>

@@ -112,8 +112,11 @@ export const ACTS = {
       forced: acceptDataLoss ? null : ACTS.cleanup(resource, node, true),
       request:
         resource === ''
-          ? to('POST cleanup', { body: { node, acceptDataLoss } })
-          : to('POST resources/{id}/cleanup', { path: { id: resource }, body: { node, acceptDataLoss } }),
+          ? to('POST cleanup', { body: { node, acceptDataLoss: acceptDataLoss || undefined } })
+          : to('POST resources/{id}/cleanup', {
+              path: { id: resource },
+              body: { node, acceptDataLoss: acceptDataLoss || undefined },
+            }),
       command: ['nyxctl cleanup', resource, node && `--node ${node}`, acceptDataLoss && '--yes']
         .filter(Boolean)
         .join(' '),

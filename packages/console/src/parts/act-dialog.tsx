@@ -8,7 +8,11 @@ import { LazyScreen } from './lazy-screen.tsx';
 export const ActDialog = ({ status }: { readonly status: StatusView }) => (
   <>
     {isRecovering.value ? (
-      <LazyScreen load={async () => (await import('./recovery-dialog.tsx')).RecoveryDialog} status={status} />
+      <LazyScreen
+        name="recovery-dialog"
+        load={async () => (await import('./recovery-dialog.tsx')).RecoveryDialog}
+        status={status}
+      />
     ) : null}
     {openAct.value === null ? null : (
       <ActQuestion

@@ -6,14 +6,17 @@
 import { to, withQuery } from '@nyx/api/requests';
 import type { CommandRefusals, PlannedCommand } from '@nyx/contract';
 import { useState } from 'preact/hooks';
-import { liveStatus } from '../live.ts';
+import { liveStatus, silentS } from '../live.ts';
 import { type Act, withReason } from '../model/acts.ts';
 import { ApiError, ask } from '../session.ts';
 import { texts } from '../texts/index.ts';
 import { Modal } from './modal.tsx';
+import { NameConfirmation } from './name-confirmation.tsx';
 import { AddressWarning, FencingWarning } from './own-address.tsx';
 import { PlanEffects } from './plan-effects.tsx';
-import { checkCommand, useQuery } from './queries.ts';
+import { checkCommand, useQuery, useRemovalSignal } from './queries.ts';
+
+const FENCING_POLL_MS = 1000;
 
 /** An operator can confirm without the preview, so the stop of a whole service warns of its addresses at once. */
 function WithoutPreview({ act, error }: { readonly act: Act; readonly error?: ApiError | null }) {
@@ -48,11 +51,32 @@ async function check(act: Act): Promise<Checked> {
   return { ...(await check(act.forced)), warning: refusal.message };
 }
 
-/** A failed power-on changes nothing on the Cluster screen, so its dialog waits for the result. */
-async function submit({ name, request }: Act, reason: string): Promise<void> {
+/**
+ * Waits for the first result of a fencing after the event `after`, and rejects if that is a failure. The API would wait
+ * through all further attempts.
+ */
+async function awaitFencing(node: string, after: number, signal: AbortSignal): Promise<void> {
+  // The fenced node may be the one that serves this page.
+  while (silentS.peek() === 0) {
+    const request = to('GET events', { query: { after, node, format: 'json' } });
+    const { events } = await ask(request, signal).catch(() => ({ events: [] }));
+    const own = events.filter((event) => event.node === node);
+    const isFenced = liveStatus.peek()?.nodes.some(({ name, state }) => name === node && state === 'fenced');
+    if (isFenced || own.some(({ kind }) => kind === 'fencing-succeeded')) return;
+    const failure = own.find(({ kind }) => kind === 'fencing-failed');
+    if (failure) throw new ApiError(200, failure.message, texts().ask.notFenced(node));
+    await new Promise((resolve) => setTimeout(resolve, FENCING_POLL_MS));
+    signal.throwIfAborted();
+  }
+}
+
+/** A failed power-on or fencing changes nothing on the Cluster screen, so their dialogs wait for the result. */
+async function submit({ name, target, request }: Act, reason: string, signal: AbortSignal): Promise<void> {
   const wait = name === 'power-on' ? 'settled' : undefined;
+  const after = liveStatus.peek()?.lastEvent ?? 0;
   const { outcome } = await ask(withQuery(request, { wait, reason: reason || undefined }));
   if (outcome?.errors.length) throw new ApiError(200, outcome.errors.map(({ message }) => message).join(' '));
+  if (name === 'fence') await awaitFencing(target, after, signal);
 }
 
 function Form({
@@ -67,6 +91,7 @@ function Form({
   const [typed, setTyped] = useState('');
   const [reason, setReason] = useState('');
   const [state, setState] = useState<'asked' | 'working' | ApiError>('asked');
+  const removal = useRemovalSignal();
   // An action for the whole cluster has no target to type.
   const word = act.target || act.name;
   const isComplete = (act.weight !== 'grave' || typed === word) && (act.name !== 'acknowledge' || reason.trim() !== '');
@@ -79,7 +104,7 @@ function Form({
     event.preventDefault();
     if (!mayGo) return;
     setState('working');
-    submit(act, reason.trim()).then(close).then(onDone, setState);
+    submit(act, reason.trim(), removal).then(close).then(onDone, setState);
   };
   return (
     <form onSubmit={carryOut}>
@@ -87,18 +112,7 @@ function Form({
       {warning && <p class="refusal">{warning}</p>}
       {act.name === 'fence' && <FencingWarning node={act.target} />}
       {isChecked ? planned && <Consequences act={act} planned={planned} /> : <WithoutPreview act={act} />}
-      {act.weight === 'grave' ? (
-        <label>
-          {t.ask.type(word)}
-          <input
-            value={typed}
-            autocomplete="off"
-            autocapitalize="off"
-            spellcheck={false}
-            onInput={({ currentTarget }) => setTyped(currentTarget.value)}
-          />
-        </label>
-      ) : null}
+      {act.weight === 'grave' ? <NameConfirmation name={word} typed={typed} onInput={setTyped} /> : null}
       <label>
         {act.name === 'acknowledge' ? t.ask.requiredReason : t.ask.reason}
         <input value={reason} maxLength={1000} onInput={({ currentTarget }) => setReason(currentTarget.value)} />
@@ -109,9 +123,10 @@ function Form({
           <p>{error.remedy}</p>
         </div>
       )}
+      {state === 'working' && act.name === 'fence' && <p role="status">{t.ask.fencing(act.target)}</p>}
       <footer>
         <button type="button" class="quiet" autofocus onClick={close}>
-          {t.page.cancel}
+          {act.name === 'fence' && state !== 'asked' ? t.page.close : t.page.cancel}
         </button>
         <button type="submit" class="main" disabled={!mayGo}>
           {t.actWords(act)}

@@ -150,12 +150,14 @@ export function openEditor(
   original: string,
   text: string,
   onChange: (text: string) => void,
+  isReadOnly: boolean,
 ): Editor {
   const root = parent.shadowRoot ?? parent.attachShadow({ mode: 'open' });
   const state = EditorState.create({
     doc: text,
     extensions: [
       lineNumbers(),
+      EditorState.readOnly.of(isReadOnly),
       history(),
       drawSelection(),
       // Reveal format characters: a bidirectional override could make a line appear to say something else.

@@ -4,27 +4,47 @@ import { to } from '@nyx/api/requests';
 import type { Incident, IncidentDetail, IncidentStep } from '@nyx/contract';
 import { withoutCommandMarks } from '@nyx/foundation/commands';
 import { useState } from 'preact/hooks';
-import { nodeMs } from '../live.ts';
+import { liveStatus, nodeMs } from '../live.ts';
 import { timelineOf } from '../model/timeline.ts';
 import { historyTexts } from '../texts/history.ts';
 import { texts } from '../texts/index.ts';
-import { duration, secondsOf } from '../texts/times.ts';
+import { secondsOf } from '../texts/times.ts';
 import { outcomeText, StepText, TONE_OF_LEVEL } from './incident-text.tsx';
 import { useLatest } from './latest.ts';
 import { phaseLabel, Timeline } from './timeline.tsx';
 
-/** Returns a plain-text report: the outcome and its phases, followed by every event. */
-const reportOf = (detail: IncidentDetail): string =>
-  [
-    outcomeText(detail),
-    ...timelineOf(detail.phases, nodeMs.peek()).lanes.map(
-      ({ phase, totalMs }) => `  ${phaseLabel(phase)}: ${duration(totalMs)}`,
+const inSeconds = (ms: number): string => `${Number((ms / 1000).toFixed(3))} ${texts().units.s}`;
+
+function durationIn({ outage, recoveredAt, cause }: IncidentDetail): string | null {
+  const t = historyTexts().report;
+  if (!outage) return recoveredAt && inSeconds(Math.max(0, Date.parse(recoveredAt) - Date.parse(cause.at)));
+  return outage.downtimeMs === null
+    ? null
+    : t[outage.estimated ? 'estimated' : 'measured'](inSeconds(outage.downtimeMs));
+}
+
+/** Returns a plain-text report: the facts and the phases, followed by every event. */
+function reportOf(detail: IncidentDetail): string {
+  const t = historyTexts().report;
+  const { cause, outage, recoveredAt, phases, events } = detail;
+  const facts = [
+    [t.cluster, liveStatus.peek()?.cluster],
+    [t.cause, cause.message],
+    [t.outcome, outcomeText(detail)],
+    [t.services, outage?.services.join(', ')],
+    [t.start, outage?.startedAt ?? cause.at],
+    [t.end, outage ? outage.endedAt : recoveredAt],
+    [t.duration, durationIn(detail)],
+  ];
+  return [
+    ...facts.flatMap(([label, value]) => (value ? `${label}: ${value}` : [])),
+    ...timelineOf(phases, nodeMs.peek()).lanes.map(
+      ({ phase, totalMs }) => `  ${phaseLabel(phase)}: ${inSeconds(totalMs)}`,
     ),
     '',
-    ...detail.events.map(({ at, message }) => `${at}  ${message}`),
-  ]
-    .join('\n')
-    .trim();
+    ...events.map(({ at, message }) => `${at}  ${message}`),
+  ].join('\n');
+}
 
 export function IncidentBody({ incident }: { readonly incident: Incident }) {
   const t = historyTexts();

@@ -7,7 +7,8 @@ import { texts } from '../texts/index.ts';
 import { roundTripWords } from '../texts/times.ts';
 import { Icon } from './icon.tsx';
 
-function lookOf(link: LinkStatus) {
+/** Returns the color of a link, and its round-trip time or else its fault. */
+export function lookOf(link: LinkStatus) {
   const t = texts().node;
   if (link.state === 'down') return { tone: 'bad', words: t.linkDown };
   if (isUnanswered(link)) return { tone: 'warn', words: t.unresponsive };

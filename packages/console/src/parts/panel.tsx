@@ -2,6 +2,7 @@
  * The side panel for a node or resource: its state and the reasons for it, its recent events, and the available
  * actions.
  */
+
 import type { StatusView } from '@nyx/contract';
 import type { ComponentChildren } from 'preact';
 import { ACTS } from '../model/acts.ts';
@@ -12,6 +13,7 @@ import { texts } from '../texts/index.ts';
 import { ActButtons, StepButton } from './act-buttons.tsx';
 import { Icon } from './icon.tsx';
 import { LazyScreen } from './lazy-screen.tsx';
+import { lookOf } from './link-lines.tsx';
 import { RecentEvents } from './recent-events.tsx';
 
 function NodePanel({ status, name }: { readonly status: StatusView; readonly name: string }) {
@@ -23,11 +25,15 @@ function NodePanel({ status, name }: { readonly status: StatusView; readonly nam
       <p class="muted">{t.nodeStates[node.state]}</p>
       {node.pending === null ? null : <p>{node.pending}</p>}
       <ul>
-        {node.links.map(({ link, localAddress, peerAddress, state }) => (
-          <li key={link} data-tone={state === 'up' ? 'good' : 'bad'}>
-            {t.node.link(link)}: {localAddress} → {peerAddress}, {state === 'up' ? t.health.up : t.health.down}
-          </li>
-        ))}
+        {node.links.map((each) => {
+          const { tone, words } = lookOf(each);
+          return (
+            <li key={each.link} data-tone={tone}>
+              {t.node.link(each.link)}: {each.localAddress} → {each.peerAddress},{' '}
+              {tone === 'good' ? t.health.up : words}
+            </li>
+          );
+        })}
       </ul>
       {mayNeedConfirmation(status, name) ? (
         <StepButton action={{ type: 'recover', resource: null, node: name }} isMain />
@@ -81,7 +87,11 @@ export function Panel({ status }: { readonly status: StatusView }) {
       {panel.kind === 'node' ? (
         <NodePanel status={status} name={panel.name} />
       ) : (
-        <LazyScreen load={async () => (await import('./resource-panel.tsx')).ResourcePanel} status={status} />
+        <LazyScreen
+          name="resource-panel"
+          load={async () => (await import('./resource-panel.tsx')).ResourcePanel}
+          status={status}
+        />
       )}
     </Frame>
   );

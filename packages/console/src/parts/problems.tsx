@@ -6,7 +6,7 @@ import { minuteMs, nodeMs, silentS } from '../live.ts';
 import { ACTS } from '../model/acts.ts';
 import { toneOfHealth } from '../model/placement.ts';
 import { texts } from '../texts/index.ts';
-import { moment } from '../texts/times.ts';
+import { zonedMoment } from '../texts/times.ts';
 import { ActButton, StepButton } from './act-buttons.tsx';
 import { Steps } from './commands.tsx';
 
@@ -43,7 +43,7 @@ export function ProblemDetails({ status, problem, isMain = false }: ProblemPrope
       {countdown && silentS.value === 0 ? <RemainingTime {...countdown} /> : null}
       {countdown && !nextStep ? <p class="muted">{texts().problems.noAction}</p> : null}
       {known ? (
-        <p>{texts().problems.acknowledgedBy(known.by, moment(known.at, minuteMs.value), quoted(known.reason))}</p>
+        <p>{texts().problems.acknowledgedBy(known.by, zonedMoment(known.at, minuteMs.value), quoted(known.reason))}</p>
       ) : (
         nextStep && <Steps steps={nextStep.steps} />
       )}

@@ -7,8 +7,8 @@ import { texts } from '../texts/index.ts';
 import { duration, secondsOf } from '../texts/times.ts';
 
 export function phaseLabel({ kind, subject, operation }: IncidentPhase): string {
-  const name = historyTexts().phases[kind === 'operation' ? (operation ?? '') : kind];
-  return name ? `${name}: ${subject}` : subject;
+  const { phases } = historyTexts();
+  return `${phases[operation || kind] ?? operation}: ${subject}`;
 }
 
 export function Timeline({ phases }: { readonly phases: readonly IncidentPhase[] }) {

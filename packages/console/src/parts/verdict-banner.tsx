@@ -4,7 +4,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { minuteMs, nodeMs, silentS } from '../live.ts';
 import { toneOfHealth } from '../model/placement.ts';
 import { texts } from '../texts/index.ts';
-import { moment, stopwatch } from '../texts/times.ts';
+import { stopwatch, zonedMoment } from '../texts/times.ts';
 import { useIncidents } from './incident-card.tsx';
 import { divideProblems, ProblemDetails } from './problems.tsx';
 
@@ -56,7 +56,7 @@ function Times({ status: { verdict, services } }: { readonly status: StatusView 
   if (verdict.state === 'down' || verdict.state === 'unknown')
     return <OutageClock words={verdict.state === 'down' ? t.away : t.unheard} />;
   const since = services.length === 1 && RUNNING.includes(verdict.state) ? services[0]?.since : null;
-  return since ? <p class="muted">{t.since(moment(since, minuteMs.value))}</p> : null;
+  return since ? <p class="muted">{t.since(zonedMoment(since, minuteMs.value))}</p> : null;
 }
 
 export function VerdictBanner({ status }: { readonly status: StatusView }) {

@@ -9,7 +9,7 @@ import type { ConfigurationPlan, StatusView } from '@nyx/contract';
 import { printable } from '@nyx/foundation/printable';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { type Draft, editDraft, markSent, ownDraft, rebaseDraft } from '../draft.ts';
-import { type AppliedChange, ApplyForm, ChangeResult, Pending, PlanView, useLoaded } from '../forms/review.tsx';
+import { type AppliedChange, ApplyForm, ChangeResult, ORIGIN, Pending, PlanView, useLoaded } from '../forms/review.tsx';
 import { TaskDialog } from '../forms/task-dialog.tsx';
 import { Versions, VersionsSince } from '../forms/versions.tsx';
 import { FormButton, mayConfigure } from '../parts/edit-buttons.tsx';
@@ -21,7 +21,6 @@ import { texts } from '../texts/index.ts';
 
 /** The delay between the last keystroke and the validation of the draft. */
 const PAUSE_MS = 500;
-const ORIGIN = '@console';
 
 /**
  * Returns the dry run of the draft after a pause in typing, and `null` until then. Repeats the dry run after every
@@ -148,8 +147,12 @@ function useEditor(current: CurrentConfiguration | null) {
     const text = rebaseDraft(current);
     if (editor.current) editor.current.rebase(current.document, text);
     else
-      editor.current = openEditor(place.current, current.document, text, (typed) =>
-        editDraft(typed, shown.current ?? current),
+      editor.current = openEditor(
+        place.current,
+        current.document,
+        text,
+        (typed) => editDraft(typed, shown.current ?? current),
+        !mayConfigure(),
       );
   }, [current]);
   useEffect(() => () => editor.current?.close(), []);

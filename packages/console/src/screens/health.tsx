@@ -3,12 +3,14 @@
 import type { LinkTrend } from '@nyx/api/client';
 import { to } from '@nyx/api/requests';
 import type { RingReading, StatusView } from '@nyx/contract';
+import { isUnanswered } from '@nyx/contract/link-replies';
 import { minuteMs } from '../live.ts';
 import { roundedUp } from '../model/timeline.ts';
 import { Card, CardRow } from '../parts/card.tsx';
 import { Curve, TREND_STEP_MS } from '../parts/curve.tsx';
 import { AlertCard, DeviceCard, HostCard, WitnessCard } from '../parts/equipment.tsx';
 import { useLatest } from '../parts/latest.ts';
+import { lookOf } from '../parts/link-lines.tsx';
 import { session } from '../session.ts';
 import { texts } from '../texts/index.ts';
 import { duration, moment, roundTripWords } from '../texts/times.ts';
@@ -26,25 +28,21 @@ function Links({ ring, node }: { readonly ring: RingReading | null; readonly nod
   const t = texts().health;
   const trends = useLatest(to('GET ring/trends'), TREND_STEP_MS)?.links ?? [];
   const top = roundedUp(highest([ROUND_TRIP_AXIS_MIN_US, ...trends.map(({ roundTripUs }) => highest(roundTripUs))]));
-  const cell = ({
-    peer,
-    link,
-    localAddress,
-    peerAddress,
-    state,
-    roundTripUs,
-    changedMsAgo,
-    flaps,
-  }: RingReading['links'][number]) => {
+  const cell = (status: RingReading['links'][number]) => {
+    const { peer, link, localAddress, peerAddress, state, changedMsAgo, unansweredMs, flaps } = status;
+    const { tone, words } = lookOf(status);
+    const lasting = isUnanswered(status)
+      ? t.unanswered(duration(unansweredMs ?? 0))
+      : t.lasting(t[state], duration(changedMsAgo));
     const name = texts().node.link(link);
     const values = trends.find((each) => each.peer === peer && each.link === link)?.roundTripUs ?? [];
     return (
-      <div key={link} class="link-trend" data-tone={state === 'up' ? 'good' : 'bad'}>
+      <div key={link} class="link-trend" data-tone={tone}>
         <p>
           {name} <small>{`${localAddress} → ${peerAddress}`}</small>
-          <b>{state === 'up' ? roundTripWords(roundTripUs) : t.down}</b>
+          <b>{words}</b>
         </p>
-        <small>{`${t.lasting(t[state], duration(changedMsAgo))} · ${t.flaps(flaps)}`}</small>
+        <small>{`${lasting} · ${t.flaps(flaps)}`}</small>
         {values.length === 0 ? null : (
           <Curve label={`${peer}, ${name}`} values={values} top={top} format={roundTripWords} />
         )}

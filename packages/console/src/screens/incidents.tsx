@@ -3,18 +3,19 @@ import type { StatusView } from '@nyx/contract';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { minuteMs } from '../live.ts';
 import { IncidentCard, useIncidents } from '../parts/incident-card.tsx';
-import { wantsSearch } from '../place.ts';
+import { filtersInUrl, keepFilters, place, wantsSearch } from '../place.ts';
 import { historyTexts } from '../texts/history.ts';
 import { texts } from '../texts/index.ts';
 
 const AT_ONCE = 40;
+const SEARCH_MAX = 256;
 const TYPING_PAUSE_MS = 200;
 const HOUR_MS = 3_600_000;
 
-function SearchField({ onSearch }: { readonly onSearch: (text: string) => void }) {
+function SearchField({ initial, onSearch }: { readonly initial: string; readonly onSearch: (text: string) => void }) {
   const label = historyTexts().search;
   const field = useRef<HTMLInputElement>(null);
-  const [text, setText] = useState('');
+  const [text, setText] = useState(initial);
   useEffect(() => {
     const timer = setTimeout(() => onSearch(text), TYPING_PAUSE_MS);
     return () => clearTimeout(timer);
@@ -28,7 +29,7 @@ function SearchField({ onSearch }: { readonly onSearch: (text: string) => void }
       ref={field}
       type="search"
       id="find"
-      maxLength={256}
+      maxLength={SEARCH_MAX}
       aria-label={label}
       placeholder={label}
       value={text}
@@ -37,12 +38,36 @@ function SearchField({ onSearch }: { readonly onSearch: (text: string) => void }
   );
 }
 
+/** Returns the values and labels of each filter. The first value filters nothing. */
+function filterOptions({ resources, nodes }: StatusView) {
+  const t = historyTexts();
+  const named = (names: readonly string[]) => [['', t.all], ...[...new Set(names)].map((name) => [name, name])];
+  return {
+    only: Object.entries(t.kinds),
+    hours: Object.entries(t.periods),
+    resource: named(resources.flatMap(({ id, group }) => [group ?? id, id]).sort()),
+    node: named(nodes.map(({ name }) => name)),
+  };
+}
+
 export function IncidentsScreen({ status }: { readonly status: StatusView }) {
   const t = historyTexts();
-  const [search, setSearch] = useState('');
-  const [chosen, setChosen] = useState({ only: '', resource: '', node: '', hours: '0' });
+  const options = filterOptions(status);
+  const inUrl = (key: keyof typeof options): string =>
+    (options[key].find(([value]) => value === filtersInUrl().get(key)) ?? options[key][0])?.[0] ?? '';
+  const [search, setSearch] = useState(() => filtersInUrl().get('search')?.slice(0, SEARCH_MAX) ?? '');
+  const [chosen, setChosen] = useState(() => ({
+    only: inUrl('only'),
+    resource: inUrl('resource'),
+    node: inUrl('node'),
+    hours: inUrl('hours'),
+  }));
   const [count, setCount] = useState(AT_ONCE);
   const { only, resource, node, hours } = chosen;
+  // The link to a panel has no filters.
+  useEffect(() => {
+    if (location.hash.startsWith('#/incidents')) keepFilters({ ...chosen, hours: hours === '0' ? '' : hours, search });
+  }, [chosen, search, place.value]);
   const incidents = useIncidents({
     only: only === 'problems' || only === 'outages' ? only : undefined,
     resource: resource || undefined,
@@ -53,8 +78,7 @@ export function IncidentsScreen({ status }: { readonly status: StatusView }) {
   });
   // Expand the latest outage by default, because most visitors are looking for it.
   const outage = search === '' ? incidents?.find((incident) => incident.outage) : undefined;
-  const named = (names: readonly string[]) => [['', t.all], ...[...new Set(names)].map((name) => [name, name])];
-  const choice = (key: keyof typeof chosen, label: string, options: readonly (readonly string[])[]) => (
+  const choice = (key: keyof typeof chosen, label: string) => (
     <label>
       {label}
       <select
@@ -62,7 +86,7 @@ export function IncidentsScreen({ status }: { readonly status: StatusView }) {
         value={chosen[key]}
         onChange={({ currentTarget }) => setChosen({ ...chosen, [key]: currentTarget.value })}
       >
-        {options.map(([value, text]) => (
+        {options[key].map(([value, text]) => (
           <option key={value} value={value}>
             {text}
           </option>
@@ -74,13 +98,13 @@ export function IncidentsScreen({ status }: { readonly status: StatusView }) {
     <>
       <header class="screen-head">
         <h1>{texts().screens.incidents}</h1>
-        <SearchField onSearch={setSearch} />
+        <SearchField initial={search} onSearch={setSearch} />
       </header>
       <div class="history-filters">
-        {choice('only', t.show, Object.entries(t.kinds))}
-        {choice('hours', t.period, Object.entries(t.periods))}
-        {choice('resource', t.resource, named(status.resources.flatMap(({ id, group }) => [group ?? id, id]).sort()))}
-        {choice('node', t.node, named(status.nodes.map(({ name }) => name)))}
+        {choice('only', t.show)}
+        {choice('hours', t.period)}
+        {choice('resource', t.resource)}
+        {choice('node', t.node)}
       </div>
       <p class="muted" role="status">
         {incidents === null ? texts().page.loading : incidents.length === 0 ? t.none : ''}

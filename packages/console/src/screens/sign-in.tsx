@@ -1,7 +1,7 @@
 /** The sign-in screen. Users sign in with a name and password, or with the link that `nyxctl console` prints. */
 import { shellWord } from '@nyx/foundation/printable';
 import { useEffect, useState } from 'preact/hooks';
-import { ApiError, comesByLink, failedSignOut, signIn } from '../session.ts';
+import { ApiError, comesByLink, failedSignOut, signIn, wasSessionEnded } from '../session.ts';
 import { texts } from '../texts/index.ts';
 
 /**
@@ -69,6 +69,7 @@ export function SignInScreen() {
         {/* The node does not reveal its name before sign-in, not even in its certificate. */}
         <b class="muted">{location.hostname}</b>
         <FailedSignOut />
+        {wasSessionEnded.value ? <p role="status">{t.signIn.ended}</p> : null}
         <label>
           {t.signIn.name}
           <input

@@ -55,23 +55,29 @@ function useOutcomes(status: StatusView, questions: readonly Question[]): Readon
   return outcomes;
 }
 
-const TONE_OF_IMPACT = { none: 'good', interrupted: 'warn', down: 'bad' } as const;
+const TONE_OF_IMPACT = { none: 'good', interrupted: 'warn', down: 'bad', alreadyDown: 'bad' } as const;
+type Impact = keyof typeof TONE_OF_IMPACT;
 
-const affected = ({ services }: WhatIfAnswer, wanted: keyof typeof TONE_OF_IMPACT) =>
-  services?.filter(({ impact }) => impact === wanted) ?? [];
+const affected = ({ services }: WhatIfAnswer, wanted: Impact) =>
+  (services ?? [])
+    .map((service) => ({ ...service, impact: service.alreadyDown ? ('alreadyDown' as const) : service.impact }))
+    .filter(({ impact }) => impact === wanted);
+
+const IMPACTS = ['alreadyDown', 'down', 'interrupted'] as const;
 
 function Summary({ outcome }: { readonly outcome: Outcome }) {
   const t = simulateTexts();
   if (outcome === undefined || outcome instanceof ApiError) return <td data-tone="none">{outcome?.message}</td>;
-  const [down, interrupted] = (['down', 'interrupted'] as const).map((impact) => {
+  const [alreadyDown, down, interrupted] = IMPACTS.map((impact) => {
     const services = affected(outcome, impact);
     return services.length > 1 ? t.services(services.length) : services[0]?.id;
   });
   return (
-    <td data-tone={down && !outcome.uncertain ? 'bad' : down || interrupted ? 'warn' : 'good'}>
+    <td data-tone={alreadyDown || (down && !outcome.uncertain) ? 'bad' : down || interrupted ? 'warn' : 'good'}>
+      {alreadyDown && <p>{t.alreadyDown(alreadyDown)}</p>}
       {down && <p>{t[outcome.uncertain ? 'mightStop' : 'stops'](down)}</p>}
       {interrupted && <p>{t.interrupts(interrupted)}</p>}
-      {down || interrupted ? null : t.impacts.none}
+      {alreadyDown || down || interrupted ? null : t.impacts.none}
     </td>
   );
 }
@@ -79,7 +85,7 @@ function Summary({ outcome }: { readonly outcome: Outcome }) {
 function Answer({ question, answer }: { readonly question: Question; readonly answer: WhatIfAnswer }) {
   const t = simulateTexts();
   const { changes, blocked, obstacle, witness } = answer;
-  const services = [...affected(answer, 'down'), ...affected(answer, 'interrupted')];
+  const services = IMPACTS.flatMap((impact) => affected(answer, impact));
   return (
     <section class="answer" aria-live="polite">
       <h2>{question.title}</h2>

@@ -118,6 +118,7 @@ export const englishForms = {
   moreChanges: (count: number) => `and ${count} more`,
   older: 'Show older versions',
   restore: 'Restore',
+  previewAgain: 'Preview again',
   restoreTitle: (version: number) => `Restore version ${version}?`,
   restoreDetail: 'This undoes all later changes. It creates a new version, so it can be undone too.',
   result: {

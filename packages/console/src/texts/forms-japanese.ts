@@ -119,6 +119,7 @@ export const japaneseForms: FormWording = {
   moreChanges: (count) => `ほか ${count} 件`,
   older: '古いバージョンを表示',
   restore: '復元',
+  previewAgain: 'もう一度プレビュー',
   restoreTitle: (version) => `バージョン ${version} を復元しますか？`,
   restoreDetail: 'それ以降の変更はすべて元に戻ります。新しいバージョンとして適用するため、復元も取り消せます。',
   result: {

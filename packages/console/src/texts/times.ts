@@ -34,6 +34,14 @@ export function moment(at: string | number, nowMs: number): string {
   return `${texts().date(isThisYear ? null : year, month, day)}, ${time}`;
 }
 
+/** Formats a moment that stands next to the cluster's messages, whose times are in UTC. */
+export function zonedMoment(at: string, nowMs: number): string {
+  const offset = -new Date(at).getTimezoneOffset();
+  const [hours, minutes] = [Math.floor(Math.abs(offset) / 60), Math.abs(offset) % 60];
+  const zone = offset === 0 ? '' : `${offset > 0 ? '+' : '-'}${hours}${minutes === 0 ? '' : `:${twoDigits(minutes)}`}`;
+  return `${moment(at, nowMs)} UTC${zone}`;
+}
+
 /** Formats the time of day with seconds: `03:07:09`. */
 export function secondsOf(at: string | number): string {
   const date = new Date(at);
