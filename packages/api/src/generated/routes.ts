@@ -1,4 +1,6 @@
 /** The routes of the REST API, with their inputs and responses. `pnpm gen` writes this file from the OpenAPI document. */
+import type * as contract from '@nyx/contract';
+
 export interface Routes {
   'GET live': { query: { after: number }; answer: string };
   'GET status': { answer: StatusView };
@@ -276,53 +278,18 @@ type Override = {
   by: string;
   reason: string;
 };
-type RingView = {
-  cluster: string;
-  version: string;
-  membership: { self: { node: number; name: string; incarnation: number }; configuration: { kind: "regular" | "transitional"; ring: { seq: number; representative: number }; members: Array<{ node: number; name: string; incarnation: number }> }; absent: Array<{ node: number; name: string; state: "never-seen" | "lost" | "fenced" | "left"; incarnation: number | null }>; quorum: { quorate: boolean; votes: number; expectedVotes: number; twoNode: boolean; waitForAll: boolean; waitingFor: Array<string>; reason: string }; guards: Array<{ node: number; incarnation: number; watchdogTimeoutMs: number; detectionMs: number }> };
-  state: "gather" | "commit" | "recovery" | "operational";
-  links: Array<LinkStatus>;
-  timing: { profile: string; heartbeatIntervalMs: number; suspicionTimeoutMs: number; tokenTimeoutMs: number; tokenRetransmitMs: number; joinTimeoutMs: number; consensusTimeoutMs: number; mergeIntervalMs: number };
-  suspicionTimeoutMs: number;
-  stalls: Array<{ endedMsAgo: number; stallMs: number }>;
-  groups: Array<{ group: string; members: Array<{ node: number; incarnation: number; client: number }> }>;
-  statistics: { gathers: number; tokensReceived: number; framesDelivered: number; messagesDelivered: number; datagramsSent: number; datagramsReceived: number; sendErrors: Record<string, number>; clients: Array<{ client: number; groups: Array<string>; multicasts: number; unreadBytes: number; throttled: boolean }>; clientsGone: Record<string, number>; refusals: Record<string, number> };
-  supervised: Array<{ name: string; phase: "registered" | "waiting-for-quorum" | "checked" | "silent" | "ending" | "restarting" | "failed"; changedMsAgo: number; processId: number | null; instance: number; recovery: "quit" | "restart" | "report"; check: "event" | "ping"; intervalMs: number; whileQuorate: boolean; vital: boolean; reason: string }>;
-  watchdog: { state: "fed" | "starved" | "unusable"; timeoutMs: number | null; reason: string; fedMsAgo: number | null };
-  realtime: { active: boolean; reason: string };
-  drops: Record<string, number>;
-  refusedPeers: Array<{ peer: string; reason: string; cause: "duplicate-node" | "ring-state-unwritable" | "unauthenticated" | null }>;
-  differingTimings: Array<{ peer: string; heartbeatIntervalMs: number; suspicionTimeoutMs: number }>;
-  conflictingPeers: Array<{ node: number; address: string; listed: boolean }>;
-  manager: { state: "up" | "restarting" | "down"; restarts: number; reason: string };
-};
+type RingView = contract.RingReading;
 type RingReport = {
   done: Array<string>;
 };
-type RegistryEntry = {
-  key: string;
-  type: "i8" | "u8" | "i16" | "u16" | "i32" | "u32" | "i64" | "u64" | "flt" | "dbl" | "str" | "bin" | "bool";
-  value: string | number | boolean;
-};
+type RegistryEntry = contract.RegistryEntry;
 type ExpectedVotes = {
   changed: boolean;
   votes: number;
   committed: boolean;
 };
 type JournalKind = "node-joined" | "node-lost" | "node-left" | "shutdown-failed" | "node-unfit" | "node-fit" | "link-down" | "link-up" | "network" | "quorum" | "dc" | "fencing-delayed" | "fencing-started" | "fencing-succeeded" | "fencing-failed" | "powered-on" | "power-on-failed" | "unfencing-succeeded" | "unfencing-failed" | "transition-started" | "operation-started" | "operation-finished" | "operation-failed" | "failure" | "retry" | "launch-failed" | "launch-recovered" | "multiple-active" | "failover" | "service-down" | "service-back" | "outage" | "problem" | "problem-resolved" | "witness" | "settled" | "configuration" | "command" | "attribute" | "data" | "divergence" | string;
-type JournalEntry = {
-  seq: number;
-  at: string;
-  by: string;
-  kind: "node-joined" | "node-lost" | "node-left" | "shutdown-failed" | "node-unfit" | "node-fit" | "link-down" | "link-up" | "network" | "quorum" | "dc" | "fencing-delayed" | "fencing-started" | "fencing-succeeded" | "fencing-failed" | "powered-on" | "power-on-failed" | "unfencing-succeeded" | "unfencing-failed" | "transition-started" | "operation-started" | "operation-finished" | "operation-failed" | "failure" | "retry" | "launch-failed" | "launch-recovered" | "multiple-active" | "failover" | "service-down" | "service-back" | "outage" | "problem" | "problem-resolved" | "witness" | "settled" | "configuration" | "command" | "attribute" | "data" | "divergence" | string;
-  code: string;
-  parameters: Record<string, unknown>;
-  message: string;
-  node: string | null;
-  resource: string | null;
-  cause: number | null;
-  data: Record<string, unknown>;
-};
+type JournalEntry = contract.JournalEntry;
 type UnconfirmedNode = {
   name: string;
   how: string;
@@ -438,52 +405,10 @@ type CandidateReasons = {
   parts: Array<{ kind: string; source: string; score: number; sentence: string }>;
   lostBecause: string | null;
 };
-type WhyAnswer = {
-  resource: string;
-  sentence: string;
-  reasons: Array<{ sentence: string; depth: number }>;
-  remarks: Array<string>;
-  suggestion: { instructions: string | null; command: string | null; assumption: string | null } | null;
-  decidedByScore: boolean;
-  members: Array<{ resource: string; currentRole: "Stopped" | "Started" | "Unpromoted" | "Promoted"; currentNodes: Array<string>; nextRole: "Stopped" | "Started" | "Unpromoted" | "Promoted"; nextNode: string | null; managed: boolean; candidates: Array<CandidateReasons> }>;
-  promotions: Array<CandidateReasons>;
-  actions: Array<{ action: string; kind: string; sentence: string; purpose: string; waitsFor: Array<string> }>;
-  orders: Array<string>;
-};
-type WhyNotAnswer = {
-  resource: string;
-  sentence: string;
-  reasons: Array<{ sentence: string; depth: number }>;
-  remarks: Array<string>;
-  suggestion: { instructions: string | null; command: string | null; assumption: string | null } | null;
-  decidedByScore: boolean;
-  members: Array<{ resource: string; currentRole: "Stopped" | "Started" | "Unpromoted" | "Promoted"; currentNodes: Array<string>; nextRole: "Stopped" | "Started" | "Unpromoted" | "Promoted"; nextNode: string | null; managed: boolean; candidates: Array<CandidateReasons> }>;
-  promotions: Array<CandidateReasons>;
-  node: string;
-  role: string | null;
-  assigned: boolean;
-};
-type WhatIfAnswer = {
-  assumed: Array<string>;
-  differences: Array<{ resource: string; before: string; after: string; runsBefore: boolean; runsAfter: boolean }>;
-  placements: Array<{ resource: string; before: Array<{ node: string; role: "Stopped" | "Started" | "Unpromoted" | "Promoted" }>; after: Array<{ node: string; role: "Stopped" | "Started" | "Unpromoted" | "Promoted" }>; impact: "none" | "interrupted" | "down" }>;
-  lostNodes: Array<string>;
-  services: Array<{ id: string; impact: "none" | "interrupted" | "down"; alreadyDown: boolean; from: Array<string>; to: Array<string> }>;
-  obstacle: string | null;
-  uncertain: boolean;
-  changes: Array<string>;
-  summary: Array<{ verb: string; resource: string | null; node: string | null; fenceOperation: string | null; fromRole: string | null; fromNode: string | null; toRole: string | null; toNode: string | null; blocked: boolean; reason: string | null }>;
-  blocked: Array<{ resource: string; sentence: string }>;
-  witness: string | null;
-};
-type Simulation = {
-  assumed: Array<string>;
-  before: Array<{ resource: string; role: "Stopped" | "Started" | "Unpromoted" | "Promoted"; nodes: Array<string>; condition: "blocked" | "failed" | "unclean" | "unmanaged" | null }>;
-  remarks: Array<string>;
-  transitions: Array<{ summary: Array<{ verb: string; resource: string | null; node: string | null; fenceOperation: string | null; fromRole: string | null; fromNode: string | null; toRole: string | null; toNode: string | null; blocked: boolean; reason: string | null }>; actions: Array<{ id: string; kind: string; operation: string; resource: string | null; node: string | null; intervalMs: number; notify: { type: string; operation: string } | null; reason: string | null; outcome: "planned" | "done" | "failed" | "skipped" }>; edges: Array<{ first: string; then: string }>; scores: Array<{ resource: string; node: string; score: number }> }>;
-  settled: boolean | null;
-  after: Array<{ resource: string; role: "Stopped" | "Started" | "Unpromoted" | "Promoted"; nodes: Array<string>; condition: "blocked" | "failed" | "unclean" | "unmanaged" | null }> | null;
-};
+type WhyAnswer = contract.WhyAnswer;
+type WhyNotAnswer = contract.WhyNotAnswer;
+type WhatIfAnswer = contract.WhatIfAnswer;
+type Simulation = contract.Simulation;
 type CommandAnswer = {
   changed: boolean;
   acceptance: CommandAcceptance;
