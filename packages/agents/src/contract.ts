@@ -261,6 +261,9 @@ export interface AgentExecutor {
   /** Returns how this node would currently detect a failure of the resource. */
   deathDetection(resource: string): DeathDetection;
 
+  /** Returns the operation that is running with this `OCF_RESOURCE_INSTANCE`, or `null`. `ended` never rejects. */
+  runningAs(instance: string): { readonly timeoutMs: number; readonly ended: Promise<unknown> } | null;
+
   /** Whether the resource has lost all its processes since it last passed a monitor, or since this manager first saw them. Launches nothing. */
   hasExited(resource: string): boolean;
 

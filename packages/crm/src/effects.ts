@@ -234,9 +234,15 @@ export type InputBody =
   | { readonly type: 'swept'; readonly launched: readonly string[] }
   /**
    * A local agent writes attributes. Answered by {@link Effects.attributesWritten}, unless the cluster is partitioned
-   * meanwhile.
+   * meanwhile. `by` is the running operation that the agent belongs to, if any. `writer-ended` then follows.
    */
-  | { readonly type: 'write-attributes'; readonly writeId: string; readonly changes: readonly AttributeChange[] };
+  | {
+      readonly type: 'write-attributes';
+      readonly writeId: string;
+      readonly changes: readonly AttributeChange[];
+      readonly by?: { readonly resource: string; readonly timeoutMs: number };
+    }
+  | { readonly type: 'writer-ended'; readonly resource: string };
 
 export type InputOf<Type extends InputBody['type']> = Extract<InputBody, { readonly type: Type }>;
 

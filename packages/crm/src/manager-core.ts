@@ -37,6 +37,7 @@ import { Shutdown } from './member/shutdown.ts';
 import { refusalBeforeSending, Submissions, type SubmissionView } from './member/submissions.ts';
 import { UnsentMessages } from './member/unsent-messages.ts';
 import { WitnessHandler } from './member/witness/witness-handler.ts';
+import { WriterWatch } from './member/writer-watch.ts';
 import { recoveryRefusal } from './replicated/apply/commands/requests.ts';
 import type { ApplyContext, Consequence, ConsequenceOf } from './replicated/apply/context.ts';
 import { reportingUnexpectedEvents } from './replicated/machines/machine.ts';
@@ -71,6 +72,7 @@ export class ManagerCore {
   readonly #localRole = new LocalRole(this.#controller.power);
   readonly #bootstrapper = new Bootstrapper();
   readonly #ring = new RingWatch();
+  readonly #writers = new WriterWatch();
   readonly #reports: MemberReports;
   readonly #fitness: FitnessTests;
   readonly #freeze: Freeze;
@@ -305,6 +307,11 @@ export class ManagerCore {
         return this.#ring.noteAnswering(input.peers, this.#effects);
       case 'kernel-known':
         return this.#controller.silence.takeKernel(this.#silenceView(), input, this.#effects);
+      case 'write-attributes':
+        if (this.#replica.inSync) this.#writers.announce(input, this.state, this.#effects);
+        return this.#localWork.report(input, this.#replica, this.#controller, this.#effects);
+      case 'writer-ended':
+        return this.#writers.announceEnd(input.resource, this.state, this.#effects);
       case 'power-known':
         if (this.#localRole.takePower(input, this.#replica, this.#nowMs, this.#effects)) return;
         return this.#controller.notePower(this.#silenceView(), this.#controllerView(), input, this.#effects);
@@ -346,6 +353,7 @@ export class ManagerCore {
   #takeGroup({ configuration, silences }: InputOf<'group'>): void {
     this.#ring.noteSilence(silences, this.#nowMs);
     this.#replica.noteConfiguration(configuration);
+    this.#writers.noteLeft(configuration.left.map(({ node }) => this.#replica.nameOf(node)));
     if (configuration.left.length > 0) this.#submissions.noteMemberLost(this.#effects);
     this.#effects.statusChanged = true;
     // A transitional configuration is always followed by a regular one, which defines the new membership.
@@ -378,6 +386,8 @@ export class ManagerCore {
   }
 
   #takeNote(sender: number, note: Note): void {
+    if (note.type === 'writing' && this.#writers.take(this.#replica.nameOf(sender), note, this.#nowMs, this.#effects))
+      this.#noteChange();
     if (note.type === 'contact') this.#writeHold.takeContact(note.contact, this.#effects);
     if (note.type === 'holder-seen' && sender !== this.#options.self.id)
       this.#localWork.holder.take(note, this.#effects);
@@ -460,7 +470,7 @@ export class ManagerCore {
     this.#reports.probes.takeTimer(id);
     guarded(this.state, 'sending alerts', () => this.#alerting.takeTimer(id));
     this.#checkpoint.takeTimer(id, this.#nowMs, this.#effects);
-    if (this.#writeHold.takeTimer(id, this.#effects)) this.#noteChange();
+    if (this.#writeHold.takeTimer(id, this.#effects) || this.#writers.takeTimer(id)) this.#noteChange();
     if (this.#bootstrapper.takeTimer(id)) this.#bootstrap();
     this.#controller.silence.takeTimer(this.#silenceView(), id, this.#effects);
     this.#controller.takeTimer(this.#controllerView(), id, this.#effects);
@@ -516,6 +526,7 @@ export class ManagerCore {
       epoch,
       configuration,
       nowMs: this.#nowMs,
+      writers: this.#writers.writers,
       quorumLostMs: this.#ring.quorumLostMs,
       detectionSkewMs: this.#ring.detectionSkewMs,
       agreedHolder: this.#localWork.holder.agreedIn(state),
@@ -656,7 +667,7 @@ export class ManagerCore {
   schedulerModel(): ClusterModel | null {
     const { configuration, inSync } = this.#replica;
     if (configuration === null || !inSync) return null;
-    return forAnyReader(() => clusterModel({ ...this.#memberView(), configuration }));
+    return forAnyReader(() => clusterModel({ ...this.#memberView(), configuration, writers: this.#writers.writers }));
   }
 
   /** The input for a dry run of a command. */

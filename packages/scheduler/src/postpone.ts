@@ -1,8 +1,8 @@
 /**
- * Postpones each optional move until its destination is ready, as "When a move waits" in `docs/reference/scheduling.md` states.
+ * Postpones each optional move until the linked services are at rest, as "When a move waits" in `docs/reference/scheduling.md` states.
  *
- * The plan without any optional move shows what can start without one. A move waits only for actions of that plan, or for its end,
- * so each wait ends.
+ * The plan without any optional move shows what can start without one. A move waits only for actions of that plan, for its end,
+ * or for an operation that is running, so each wait ends.
  */
 
 import { stripInstance } from './model/names.ts';
@@ -42,17 +42,20 @@ const keyOf = ({ resource, node }: Site): string => `${resource} ${node}`;
 /** Returns a function that gives the first thing for which a move of the plan `eager` waits, if any. */
 function waitsOf(cluster: ObservedCluster, eager: Plan, patient: Plan): (move: OptionalMove) => Awaited | undefined {
   const tops = new Map(cluster.slots.map(({ id, top }) => [stripInstance(id), top]));
-  const topOf = ({ resource }: Pick<Awaited, 'resource'>): string => tops.get(stripInstance(resource ?? '')) ?? '';
+  const topOf = ({ resource }: Pick<Awaited, 'resource'>): string =>
+    tops.get(stripInstance(resource ?? '')) ?? resource ?? '';
   const siteOf = (each: Pick<GraphAction, 'resource' | 'node'>): string =>
     keyOf({ resource: topOf(each), node: each.node ?? '' });
 
-  const withoutMoves = preparationsIn(cluster, patient, eager);
-  const comingUp = [...withoutMoves.values()].filter(({ event }) => bringsUp(event));
-  const retried = Map.groupBy([...comingUp, ...attemptsInProgress(cluster)], topOf);
-  const preparations = unaffectedBy(eager, withoutMoves);
+  const preparations = unaffectedBy(eager, preparationsIn(cluster, patient, eager));
   const promising = new Map([...preparations].filter(([, each]) => isPromising(cluster, each)));
   const onSite = Map.groupBy(preparations.values(), siteOf);
-  const anywhere = Map.groupBy(promising.values(), topOf);
+  const unrest = new Map<string, Awaited>([
+    ...(cluster.model.unfinishedWrites ?? []).flatMap(({ concerns, ...writer }) =>
+      concerns.map((resource) => [topOf({ resource }), { event: 'write', ...writer }] as const),
+    ),
+    ...[...promising.values(), ...attemptsInProgress(cluster)].map((each) => [topOf(each), each] as const).reverse(),
+  ]);
   // Of a chain of starts, the last one says best how long the wait is.
   const delays = withFollowers(eager, new Map([...promising].reverse()));
   const delayed = Map.groupBy(
@@ -65,7 +68,7 @@ function waitsOf(cluster: ObservedCluster, eager: Plan, patient: Plan): (move: O
     siteOf,
   );
 
-  return ({ arrivals, prerequisites, beneficiaries, retriedOthers, isInterrupted, isPartlyThere }) => {
+  return ({ arrivals, prerequisites, linked, isInterrupted, isPartlyThere }) => {
     const obstacles = arrivals.flatMap((site) => blocked.get(keyOf(site)) ?? []);
     // To wait, that part would have to move to the old node and back, and the two plans could alternate forever.
     if (isPartlyThere) return isInterrupted ? undefined : obstacles[0];
@@ -75,8 +78,7 @@ function waitsOf(cluster: ObservedCluster, eager: Plan, patient: Plan): (move: O
     return [
       ...there,
       ...arrivals.flatMap((site) => delayed.get(keyOf(site)) ?? []).map(({ id }) => delays.get(id)),
-      ...beneficiaries.flatMap((resource) => anywhere.get(resource) ?? []),
-      ...retriedOthers.flatMap((resource) => retried.get(resource) ?? []),
+      ...[...linked].flatMap((resource) => unrest.get(resource) ?? []),
       ...obstacles,
     ][0];
   };
@@ -132,7 +134,9 @@ function isUndone({ targets }: Plan, { kind, resource, node }: GraphAction): boo
 /** False if the action may never succeed. A move waits for such an action only if it needs its result on the destination. */
 function isPromising({ model, observation }: ObservedCluster, { resource, node }: Awaited): boolean {
   if (model.nodes.some(({ name, isUnfit }) => name === node && isUnfit)) return false;
-  return !observation.slots.get(resource ?? '')?.failedOn.start.has(node);
+  const isHere = (each: Site): boolean =>
+    each.node === node && stripInstance(each.resource) === stripInstance(resource ?? '');
+  return !model.unlaunchable?.some(isHere) && !observation.slots.get(resource ?? '')?.failedOn.start.has(node);
 }
 
 /** Leaves out the starts and promotions that the moves would undo or repeat: `eager` lacks them, or orders them after a move. */

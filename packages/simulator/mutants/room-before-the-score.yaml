@@ -3,6 +3,6 @@ caught-by: --cluster --scenario sites --seeds 30 --from 111
 edits:
   - file: packages/scheduler/src/postpone.ts
     find: |
-      anywhere.get(resource) ?? []
+      unrest.get(resource) ?? []
     replace: |
       []

@@ -7,6 +7,7 @@
 import { assert, printableMessage, t, type WallClock } from '@nyx/foundation';
 import type { AgentExecutor, DeathDetection, OperationRequest, OperationResult, RecurringReport } from '../contract.ts';
 import { alignedWaitMs, impliedMonitorCode } from '../core/monitor-timing.ts';
+import { ocfInstanceName } from '../core/ocf-environment.ts';
 import { describeOcfExit, OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { isRecurringFailure, recurringReportCause } from '../core/recurring-report.ts';
 import { ResourceQueue } from '../core/resource-queue.ts';
@@ -83,7 +84,7 @@ interface Recurring {
 
 interface Lane {
   readonly queue: ResourceQueue;
-  run: OperationRun | null;
+  run: (OperationRun & { readonly request: OperationRequest }) | null;
   makeRoom: NodeJS.Timeout | null;
 }
 
@@ -200,6 +201,11 @@ export class NodeAgentExecutor implements AgentExecutor {
     return this.#parts.deathWatch.detection(resource);
   }
 
+  runningAs(instance: string): ReturnType<AgentExecutor['runningAs']> {
+    const run = this.#lanes.values().find((lane) => lane.run && ocfInstanceName(lane.run.request) === instance)?.run;
+    return run ? { timeoutMs: run.request.timeoutMs, ended: run.outcome } : null;
+  }
+
   hasExited(resource: string): boolean {
     const monitor = this.#withProcesses.get(resource);
     return monitor !== undefined && !this.#parts.deathWatch.hasProcesses(monitor);
@@ -247,7 +253,7 @@ export class NodeAgentExecutor implements AgentExecutor {
 
   #run(lane: Lane, request: OperationRequest): Promise<OperationResult> {
     const run = request.isInherited ? this.#parts.inherited.run(request) : this.#runInTurn(request);
-    lane.run = run;
+    lane.run = { request, outcome: run.outcome, cancel: () => run.cancel() };
     return run.outcome.then((outcome) => {
       lane.run = null;
       if (lane.makeRoom) clearTimeout(lane.makeRoom);

@@ -5,6 +5,7 @@ import type { Effects } from '../effects.ts';
 import type { PartitionRole } from '../replicated/agreement/primary-component.ts';
 import type { Environment } from '../replicated/apply/context.ts';
 import type { AttributeTable } from '../replicated/state/agent-attributes.ts';
+import type { Writer } from '../scheduling/unfinished-writes.ts';
 import { IncidentReconciler, type IncidentView } from './alerts/incident-reconciler.ts';
 import { ShutdownAlert } from './alerts/shutdown-alert.ts';
 import { AbsenceWatch } from './fencing/absence-watch.ts';
@@ -32,6 +33,8 @@ export interface ControllerView
   readonly quorate: boolean;
   /** Whether a member's state is inconsistent. See `member/freeze.ts`. */
   readonly isFrozen: boolean;
+  /** The running operations that have changed attributes. */
+  readonly writers?: readonly Writer[];
   /** The prefix of operation ids. Unique in the cluster, and different for each run of the manager. */
   readonly idPrefix: string;
   readonly schedule: Environment['schedule'];

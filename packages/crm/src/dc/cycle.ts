@@ -226,12 +226,15 @@ function recover({ view, effects }: Cycle, model: ClusterModel, plan: Schedule) 
 function settle({ view, memory, effects }: Cycle, model: ClusterModel, plan: Schedule): void {
   const { state, configuration, epoch } = view;
   const hasDecided = effects.send.length > 0;
-  const isAboutToDecide = memory.unfit.isDeciding(state) || memory.departures.awaitsFirstReply;
+  const isAboutToDecide = memory.unfit.isDeciding(state) || memory.departures.awaitsFirstReply || awaitsWriter(plan);
   if (state.settled || hasDecided || isAboutToDecide || !hasSettled(view)) return;
   const blocked =
     guarded(state, 'explaining the waits', () => blockedResources(state, configuration, model, plan)) ?? [];
   effects.send.push({ type: 'settled', epoch, revision: plannedRevision(state), blocked });
 }
+
+/** A later run of a recurring monitor is not in flight, but a move that waits for it is still to come. */
+const awaitsWriter = ({ postponed }: Schedule): boolean => postponed.some(({ awaited }) => awaited.event === 'write');
 
 /** Reviews the incidents and alerts. All decisions are made by now, and an exception here does not affect them. */
 function report(
@@ -243,7 +246,7 @@ function report(
   const { state } = view;
   const beginsTransition = dispatched !== null && dispatched.announce !== null;
   const continuesTransition = dispatched !== null && !beginsTransition;
-  const isIdle = dispatched === null && isQuiet(state);
+  const isIdle = dispatched === null && isQuiet(state) && !awaitsWriter(plan);
   if (beginsTransition || isIdle) {
     memory.knownAttributes = state.agentAttributes;
     memory.postponed.clear();

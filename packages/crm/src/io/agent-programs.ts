@@ -14,6 +14,7 @@ import type {
 } from '../agent-programs/program-call.ts';
 import type { Effects, InputBody } from '../effects.ts';
 import type { ManagerCore } from '../manager-core.ts';
+import type { OperationExecutorPort } from '../ports.ts';
 import type { AttributeChange } from '../replicated/messages/messages.ts';
 import { findNode } from '../replicated/state/cluster-state.ts';
 import { pendingFencing } from '../replicated/state/fencing-operation.ts';
@@ -27,6 +28,7 @@ export interface AgentProgramsParts {
   readonly core: Pick<ManagerCore, 'clusterMs' | 'configuration' | 'schedulerModel' | 'state'>;
   readonly service: Pick<ClusterService, 'submit' | 'simulate' | 'eventsAfter' | 'onEvent' | 'onStatus'>;
   readonly promotionClaims: Pick<PromotionClaims, 'forHandler'>;
+  readonly executor: Pick<OperationExecutorPort, 'runningAs'>;
   readonly feed: (input: InputBody) => void;
 }
 
@@ -55,7 +57,7 @@ export class AgentPrograms {
   readonly #parts: AgentProgramsParts;
   readonly #writes = new Map<string, (written: Written) => void>();
   #writeCount = 0;
-  readonly #cluster: ProgramCluster;
+  readonly #cluster: Omit<ProgramCluster, 'write'>;
 
   constructor(parts: AgentProgramsParts) {
     this.#parts = parts;
@@ -64,7 +66,6 @@ export class AgentPrograms {
       self,
       name,
       known: () => this.#known(),
-      write: (changes) => this.#write(changes),
       submit: (command) => service.submit(command),
       submitWithRetry: (command) => parts.promotionClaims.forHandler(() => this.#submitWithRetry(command)),
       fence: (node, toleranceMs) => this.#fence(node, toleranceMs),
@@ -75,7 +76,7 @@ export class AgentPrograms {
 
   /** Runs a command. It finishes within seconds unless it waits for fencing. Never rejects. */
   answer(call: ProgramCall): Promise<ProgramAnswer> {
-    return answerProgram(call, this.#cluster);
+    return answerProgram(call, { ...this.#cluster, write: (changes) => this.#write(changes, call.resource) });
   }
 
   /** Delivers the results of attribute writes to the waiting calls. */
@@ -97,9 +98,9 @@ export class AgentPrograms {
   }
 
   /** Writes attributes, and retries while a membership change briefly blocks writes. Writes are idempotent. */
-  async #write(changes: readonly AttributeChange[]): Promise<void> {
+  async #write(changes: readonly AttributeChange[], resource: string): Promise<void> {
     for (let waitedMs = 0; ; waitedMs += LOOK_EVERY_MS) {
-      const written = await this.#writeOnce(changes);
+      const written = await this.#writeOnce(changes, resource);
       if (written === null) {
         throw new NyxError(
           'NYX_CLUSTER_OUTCOME_UNKNOWN',
@@ -116,14 +117,22 @@ export class AgentPrograms {
   }
 
   /** Returns the result of one write attempt, or null if it times out. */
-  async #writeOnce(changes: readonly AttributeChange[]): Promise<Written | null> {
+  async #writeOnce(changes: readonly AttributeChange[], resource: string): Promise<Written | null> {
     this.#writeCount += 1;
     const writeId = `write-${this.#writeCount}`;
     const answer = Promise.withResolvers<Written | null>();
     this.#writes.set(writeId, answer.resolve);
     const timing = this.#parts.core.configuration?.timing;
     const timer = setTimeout(() => answer.resolve(null), READY_WAIT_MS + (timing ? pauseAllowanceMs(timing) : 0));
-    this.#parts.feed({ type: 'write-attributes', writeId, changes });
+    const { executor, feed } = this.#parts;
+    const operation = executor.runningAs(resource);
+    feed({
+      type: 'write-attributes',
+      writeId,
+      changes,
+      ...(operation && { by: { resource, timeoutMs: operation.timeoutMs } }),
+    });
+    void operation?.ended.then(() => feed({ type: 'writer-ended', resource }));
     const written = await answer.promise;
     clearTimeout(timer);
     this.#writes.delete(writeId);

@@ -236,6 +236,7 @@ class Manager implements RunningManager {
       core: this.#core,
       service: this,
       promotionClaims: this.#promotionClaims,
+      executor: options.executor,
       feed,
     });
     this.#queryWorker = new QueryWorker(options.queryWorkerProgram);

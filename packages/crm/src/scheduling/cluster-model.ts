@@ -13,12 +13,14 @@ import { withFallbackBlocks } from './fallback-blocks.ts';
 import { withImpairedNodes } from './impaired-nodes.ts';
 import { withPinnedInstances } from './pinned-instances.ts';
 import { withSparedNodes } from './spared-nodes.ts';
+import { type Writer, withUnfinishedWrites } from './unfinished-writes.ts';
 
 /** Returns the model from which the DC plans, and from which the status and all predictions are derived. */
-export function clusterModel(input: ModelInput): ClusterModel {
+export function clusterModel(input: ModelInput & { readonly writers?: readonly Writer[] }): ClusterModel {
   const present = withoutDrainingNodes(input.state, wholeModel(input));
   const model = withFallbackBlocks(input, withAvoidedNodes(input, withImpairedNodes(input, present)));
-  return withPinnedInstances(input, withSparedNodes(input.state, input.configuration, model));
+  const pinned = withPinnedInstances(input, withSparedNodes(input.state, input.configuration, model));
+  return withUnfinishedWrites(pinned, input.writers);
 }
 
 /** Adds the offset of the configured time zone, by this node's time zone data, to a time. */

@@ -108,6 +108,10 @@ export class ModelledExecutor implements OperationExecutorPort {
     return { by: 'monitor interval', reason: 'the fake executor has no kernel events' };
   }
 
+  runningAs(): null {
+    return null;
+  }
+
   hasExited(): boolean {
     return false;
   }

@@ -115,6 +115,12 @@ export interface ClusterModel {
    * needs them there. Each is named as in the operation history.
    */
   readonly pinned?: readonly { readonly resource: string; readonly node: string; readonly dependent: string }[];
+  /** The running operations that have changed attributes, each with the resources whose placement reads those attributes. */
+  readonly unfinishedWrites?: readonly {
+    readonly resource: string;
+    readonly node: string;
+    readonly concerns: readonly string[];
+  }[];
   readonly failCounts: readonly FailCount[];
   readonly inFlight: readonly InFlightAction[];
 }

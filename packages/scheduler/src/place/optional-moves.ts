@@ -6,7 +6,7 @@ import type { Comparison } from './criteria.ts';
 import type { Fit } from './fit.ts';
 import { arrivalsIn, type Forecast, runningIn } from './forecast.ts';
 import { isNeed } from './links.ts';
-import type { Link, Placeable } from './placeable.ts';
+import type { Placeable } from './placeable.ts';
 import { closure } from './walks.ts';
 
 /** All IDs are those of top-level resources. */
@@ -18,15 +18,10 @@ export interface OptionalMove {
   readonly node: string;
   /** The resources that the move brings to a new node, including those that it makes room for. */
   readonly arrivals: readonly Site[];
-  /** The arrivals, and the resources that they need on their new nodes. Unless `isInterrupted`, also those that they prefer. */
+  /** The arrivals, and the resources that they need on their new nodes. */
   readonly prerequisites: readonly Site[];
-  /** The resources that the move makes room for, and all that they need. */
-  readonly beneficiaries: readonly string[];
-  /**
-   * The separated resources that rely on a retry, and all that they need. A retry holds them on their nodes only for its duration, so
-   * a move that looks harmless meanwhile may be rejected before and after it.
-   */
-  readonly retriedOthers: readonly string[];
+  /** The resources that any chain of links connects with the move. A clone does not connect its users with each other. */
+  readonly linked: ReadonlySet<string>;
   /** True if a part of the service has failed or is being stopped, so that staying would not spare its clients. */
   readonly isInterrupted: boolean;
   /** True if a part of the service is already active on its new node, so that staying would move that part. */
@@ -40,7 +35,7 @@ export interface Site {
 
 /** `stay` is the forecast for the unit's current node, which has lost against `best`. Returns `null` if the move must not wait. */
 export function optionalMoveOf(
-  { context: { links, retries }, placeable, unit, affected }: Comparison,
+  { context: { links }, placeable, unit, affected }: Comparison,
   best: Forecast,
   stay: Forecast,
   lostBy: LostBy | undefined,
@@ -48,39 +43,35 @@ export function optionalMoveOf(
   if (lostBy?.criterion === 'move' || lostBy?.criterion === 'failed-promotion') return null;
   if (isReached(best) && !isReached(stay)) return null;
   if (affected.some((each, index) => isInterruptedWith(each) && mustLeave(best, stay, index))) return null;
-  const withPrimaries = (start: Placeable, counts: (link: Link) => boolean): readonly string[] =>
-    [
-      ...closure([start], (each) =>
-        links
-          .toPrimaries(each)
-          .filter(counts)
-          .map(({ primary }) => primary),
-      ),
-    ].map(({ id }) => id);
+  const idsFrom = (
+    start: readonly Placeable[],
+    next: (placeable: Placeable) => readonly Placeable[],
+  ): readonly string[] => [...closure(start, next)].map(({ id }) => id);
+  const neighborsOf = (each: Placeable): readonly Placeable[] => [
+    ...links.toPrimaries(each).map(({ primary }) => primary),
+    ...(each.units.length > 1 && !each.promotes ? [] : links.toDependents(each).map(({ dependent }) => dependent)),
+  ];
   const arrivals = arrivalsIn(best, stay);
   const ofService = new Set(affected.filter(isInterruptedWith).map((each) => each.placeable));
   const own = arrivals.filter((each) => ofService.has(each.placeable));
-  const isInterrupted = own.some(({ fit }) => runningMembers(fit).some(({ isGoingDown }) => isGoingDown));
-  const isAwaited = (link: Link): boolean => (isInterrupted ? isNeed(link) : link.score > 0);
+  // The parts of a service are arrivals themselves, so following their links to each other would only repeat them.
+  const needsOf = (each: Placeable): readonly Placeable[] =>
+    links.toPrimaries(each).flatMap((link) => (isNeed(link) && !ofService.has(link.primary) ? link.primary : []));
   return {
     key: [unit.members[0]?.id, placeable.promotes !== null, stay.fit.node.name, best.fit.node.name].join(' '),
     resource: placeable.id,
     node: best.fit.node.name,
     arrivals: arrivals.map((each) => ({ resource: each.placeable.id, node: each.fit.node.name })),
     prerequisites: arrivals.flatMap((each) =>
-      // The parts of a service are arrivals themselves, so following their links to each other would only repeat them.
-      withPrimaries(each.placeable, (link) => isAwaited(link) && !ofService.has(link.primary)).map((resource) => ({
-        resource,
-        node: each.fit.node.name,
-      })),
+      idsFrom([each.placeable], needsOf).map((resource) => ({ resource, node: each.fit.node.name })),
     ),
-    beneficiaries: arrivals.flatMap((each) =>
-      ofService.has(each.placeable) ? [] : withPrimaries(each.placeable, isNeed),
+    linked: new Set(
+      idsFrom(
+        affected.map((each) => each.placeable),
+        neighborsOf,
+      ),
     ),
-    retriedOthers: affected.flatMap((each) =>
-      each.influence === 'other' && retries.has(each.placeable) ? withPrimaries(each.placeable, isNeed) : [],
-    ),
-    isInterrupted,
+    isInterrupted: own.some(({ fit }) => runningMembers(fit).some(({ isGoingDown }) => isGoingDown)),
     isPartlyThere: own.some((each) => isActiveThere(each.placeable, each.fit)),
   };
 }

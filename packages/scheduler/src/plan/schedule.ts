@@ -133,7 +133,7 @@ export interface NodeVerdict {
   readonly reason: PlanReason | null;
 }
 
-/** An optional move that waits until its destination is ready. */
+/** An optional move that waits until the linked services are at rest. */
 export interface PostponedMove {
   /** The top-level resource that will move, and its destination. */
   readonly resource: string;
@@ -141,8 +141,11 @@ export interface PostponedMove {
   /** The top-level resources that get a new node with the move, including `resource`. */
   readonly affected: readonly string[];
   readonly awaited: {
-    /** `score` is the first monitor of an instance without a promotion score. `blocked` is a step that could not follow the move. */
-    readonly event: 'probe' | 'start' | 'promote' | 'score' | 'fence' | 'blocked';
+    /**
+     * `score` is the first monitor of an instance without a promotion score. `write` is an operation that has changed an attribute.
+     * `blocked` is a step that could not follow the move.
+     */
+    readonly event: 'probe' | 'start' | 'promote' | 'score' | 'write' | 'fence' | 'blocked';
     /** The primitive or instance. `null` for `fence`. */
     readonly resource: string | null;
     readonly node: string;

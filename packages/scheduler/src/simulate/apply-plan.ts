@@ -44,6 +44,7 @@ export function applyPlan(model: ClusterModel, plan: Schedule, options: ApplyOpt
   const stuck = new Set<string>();
   const before = predecessors(plan.graph);
   let next: ClusterModel = model.inFlight.length === 0 ? model : { ...model, inFlight: [] };
+  if (next.unfinishedWrites?.length) next = { ...next, unfinishedWrites: [] };
   for (const action of inOrder(plan.graph)) {
     if ((before.get(action.id) ?? []).some((id) => stuck.has(id))) {
       stuck.add(action.id);

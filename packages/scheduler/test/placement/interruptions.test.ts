@@ -537,7 +537,61 @@ check('a move that makes room', [
   ['or after a failed start', { ...RETURNING, more: failed('m', 'start', 'n2') }, 'w m* mail | w* web m'],
 ]);
 
+const SEPARATED = {
+  resources: [promotable(monitored('m')), 'mail', 'web'],
+  now: 'm web |',
+  scores: { m: [null, null] },
+  constraints: [colocate('mail', 'promoted m'), ban('mail', 'n1'), separate('web', 'mail'), locate('web', 'n2', 5000)],
+};
+const HIGHER_SCORE = { resources: [promotable('db'), 'ip'], now: 'db* ip | db', scores: { db: [1, 1000] } };
+const writing = (sketch: Sketch, ...concerns: readonly string[]): Sketch => ({
+  ...sketch,
+  more: { unfinishedWrites: [{ resource: 'db', node: 'n1', concerns }] },
+});
+
+check('an optional move waits until the linked services are at rest', [
+  ['for the replica of a separated service that is decided earlier', SEPARATED, 'm web | m'],
+  ['and for its score', { ...SEPARATED, now: 'm web | m' }, 'm web | m'],
+  ['which takes the destination', { ...SEPARATED, now: 'm web | m', scores: { m: [null, 5] } }, 'm web | m* mail'],
+  [
+    'through a chain of separations',
+    {
+      nodes: 4,
+      resources: ['first', 'second', 'web'],
+      now: 'web | | second |',
+      constraints: [
+        separate('second', 'first'),
+        separate('web', 'second'),
+        locate('web', 'n2', 5000),
+        locate('first', 'n4', 5),
+      ],
+    },
+    'web |  | second | first',
+  ],
+  [
+    'but not for another user of the same clone',
+    {
+      resources: [clone('server'), 'ip', 'other'],
+      now: 'server | server ip',
+      constraints: [...FAILBACK.constraints, colocate('other', 'server'), ban('other', 'n1')],
+    },
+    'server ip | server other',
+  ],
+  ['for the operation that has changed a score', writing(HIGHER_SCORE, 'db'), 'db* ip | db'],
+  ["but not for one that has changed another service's attribute", writing(HIGHER_SCORE, 'ip'), 'db ip | db*'],
+  [
+    'nor if the score forbids the primary',
+    writing({ ...HIGHER_SCORE, scores: { db: [-1, 1000] } }, 'db'),
+    'db ip | db*',
+  ],
+]);
+
 it.each([
+  [
+    'the move of db to n2 waits for the end of an operation of db on n1 that has changed a score or an attribute',
+    writing(HIGHER_SCORE, 'db'),
+    'db',
+  ],
   ['the move of ip to n1 waits for the start of server on n1', FAILBACK, 'ip'],
   ['the move of ip to n1 waits for the probe of ip on n1', unprobed(PREFERRING, 'n1'), 'ip'],
   ['the move of w to n2 waits for the promotion score of m on n2', REPLICA_RUNS, 'mail'],

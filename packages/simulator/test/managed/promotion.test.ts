@@ -421,3 +421,42 @@ it('keeps the service running after a restart of nyxd, until the probe has set t
   expect(workSince(cluster, before).filter((line) => /^(stop|demote)/.test(line))).toEqual([]);
   cluster.expectService('node-1');
 });
+
+describe('a monitor that changes the scores one by one', () => {
+  const BY = { resource: DATA, timeoutMs: 20_000 };
+  function score(scene: Scene, owner: string, value: string): void {
+    const changes = [{ scope: 'transient', owner, name: `master-${DATA}`, value, delayMs: null }] as const;
+    scene.host('node-1').manager?.take({ type: 'write-attributes', writeId: `${owner}-${value}`, changes, by: BY });
+  }
+  const end = (scene: Scene) => scene.host('node-1').manager?.take({ type: 'writer-ended', resource: DATA });
+
+  function halfWritten(): Scene {
+    const scene = started();
+    const before = scene.log.length;
+    score(scene, 'node-2', '50000');
+    scene.runFor(5000);
+    expect(workSince(scene, before)).toEqual([]);
+    return scene;
+  }
+
+  it('moves nothing if its last score favors the primary', () => {
+    const scene = halfWritten();
+    const before = scene.log.length;
+    score(scene, 'node-1', '50001');
+    end(scene);
+    scene.runFor(1000);
+    scene.settle();
+    expect(workSince(scene, before)).toEqual([]);
+  });
+
+  it.each<[string, number, (scene: Scene) => void]>([
+    ['when it has ended', 2000, end],
+    ['at its timeout', BY.timeoutMs, () => {}],
+    ['when its manager has restarted', 5000, (scene) => scene.restartManager('node-1')],
+    ['at once if it withdraws the score of the primary', 2000, (scene) => score(scene, 'node-1', '-INFINITY')],
+  ])('moves the primary %s', (_, withinMs, act) => {
+    const scene = halfWritten();
+    act(scene);
+    scene.runUntil(() => nodesWith(scene, 'promoted')[0] === 'node-2', withinMs);
+  });
+});

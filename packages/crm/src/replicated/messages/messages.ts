@@ -518,6 +518,16 @@ const Attributes = Type.Object({
   changes: Type.Array(AttributeChange, { minItems: 1 }),
 });
 
+/** A running operation of the resource is about to change the attributes. Without attributes, that operation has ended. */
+const Writing = Type.Object({
+  type: Type.Literal('writing'),
+  resource: Name,
+  timeoutMs: Count,
+  attributes: Type.Array(
+    Type.Object({ scope: AttributeChange.properties.scope, name: AttributeChange.properties.name }),
+  ),
+});
+
 /** Sent by the DC when an attribute's dampening delay has expired. Plans use its new values from now on. */
 const Dampened = Type.Object({ type: Type.Literal('dampened'), epoch: Epoch, name: Name });
 
@@ -595,13 +605,14 @@ export const MESSAGE_SCHEMAS = {
   probed: Probed,
   problems: Problems,
   'probe-details': ProbeDetails,
+  writing: Writing,
 } as const;
 
 export type MessageType = keyof typeof MESSAGE_SCHEMAS;
 export type MessageBody = { [Kind in MessageType]: Static<(typeof MESSAGE_SCHEMAS)[Kind]> }[MessageType];
 export type MessageOf<Kind extends MessageType> = Extract<MessageBody, { readonly type: Kind }>;
 
-const NOTES = ['holder-seen', 'contact', 'fitness-query', 'fitness-reply', 'reporting-copy'] as const;
+const NOTES = ['holder-seen', 'contact', 'fitness-query', 'fitness-reply', 'reporting-copy', 'writing'] as const;
 
 /** A message from member to member that no replica records. */
 export type Note = MessageOf<(typeof NOTES)[number]>;

@@ -22,6 +22,8 @@ function waitWords({ resource, node: to, awaited: { event, node, ...awaited } }:
       return t`the move of ${resource} to ${to} waits for the promotion of ${id} on ${node}`;
     case 'score':
       return t`the move of ${resource} to ${to} waits for the promotion score of ${id} on ${node}`;
+    case 'write':
+      return t`the move of ${resource} to ${to} waits for the end of an operation of ${id} on ${node} that has changed a score or an attribute`;
     case 'fence':
       return t`the move of ${resource} to ${to} waits for the fencing or unfencing of ${node}`;
     case 'blocked':
