@@ -49,6 +49,25 @@ async function afterFailover(): Promise<[PostgresqlNode, PostgresqlNode]> {
 }
 
 describe.runIf(BINDIR !== undefined && process.getuid?.() === 0)('the PostgreSQL driver', () => {
+  test.each([
+    { superuser: 'local', server: 'on' },
+    { superuser: 'on', server: 'off' },
+  ])(
+    'makes commits wait if synchronous_commit is $superuser for the superuser, and $server for others',
+    async (modes) => {
+      const [node] = await twoNodes();
+      node.create();
+      configure(node, `synchronous_commit = ${modes.server}`);
+      node.shell(`pg_ctl -D . -l data/server.log start
+      psql -c 'ALTER ROLE postgres SET synchronous_commit = ${modes.superuser}'
+      psql -c 'CREATE ROLE application LOGIN SUPERUSER'; pg_ctl -D . stop
+      sed -i '1i local all application trust' pg_hba.conf`);
+      await node.must('start', 'promote');
+      expect(await node.look()).toMatchObject({ isSynchronous: true });
+      expect(node.shell("psql -U application -XAtc 'SHOW synchronous_commit' postgres")).toBe('on');
+    },
+  );
+
   test('promotes, copies and follows on a site with strict settings', async () => {
     const [primary, standby] = await twoNodes();
     primary.create();

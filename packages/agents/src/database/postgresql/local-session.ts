@@ -39,6 +39,11 @@ export interface ServerState {
 /** The first OID that `initdb` does not use. */
 const FIRST_USER_OID = 16384;
 
+/** The server's own `synchronous_commit`. A setting for the superuser or its database hides it from this session. */
+const COMMIT_MODE = `SELECT CASE WHEN source NOT IN ('user', 'database', 'database user') THEN setting ELSE coalesce(
+    (SELECT setting FROM pg_file_settings WHERE lower(name) = 'synchronous_commit' ORDER BY seqno DESC LIMIT 1), boot_val) END
+  FROM pg_settings WHERE name = 'synchronous_commit'`;
+
 /** A base backup streams WAL too, through a slot with its own name or without a position on disk. */
 const stateQuery = (peer: string): string => `SELECT to_json(state) FROM pg_is_in_recovery() AS standby, LATERAL (SELECT
   standby AS "isStandby",
@@ -53,7 +58,7 @@ const stateQuery = (peer: string): string => `SELECT to_json(state) FROM pg_is_i
     AND NOT EXISTS (SELECT FROM pg_class WHERE oid >= ${FIRST_USER_OID})
     AND NOT EXISTS (SELECT FROM pg_authid WHERE oid >= ${FIRST_USER_OID} AND rolname <> '${REPLICATION_USER}') AS "isEmpty",
   current_setting('synchronous_standby_names') AS "standbyNames",
-  current_setting('synchronous_commit') IN ('on', 'remote_apply') AS "waitsForFlush",
+  lower((${COMMIT_MODE})) IN ('on', 'true', 'yes', '1', 'remote_apply') AS "waitsForFlush",
   (SELECT max(flush_lsn) - '0/0' FROM pg_stat_replication
     WHERE lower(application_name) = lower(${literal(peer)}) AND state IN ('catchup', 'streaming')
       AND pid NOT IN (SELECT active_pid FROM pg_replication_slots WHERE active AND slot_name = 'pg_basebackup_' || active_pid)) AS confirmed,
