@@ -34,6 +34,8 @@ export const DATABASE_PHRASES = {
       : t`commits on ${resource} wait on ${node} until ${lost} is fenced`,
   'commits-await-record': ({ resource, node }: With<'resource' | 'node'>) =>
     t`commits on ${resource} wait on ${node} until the cluster has recorded that the replica is not current`,
+  'await-record': ({ node }: With<'node'>) =>
+    t`The commits normally continue within seconds. If they do not, check the log on ${node}: [[${node}# journalctl -u nyxd -n 20]]`,
   'repair-state-disk': ({ node }: With<'node'>) =>
     t`${node} cannot write the cluster state. Free some space there, or repair its disk. If it is not the primary, you can instead stop Nyx on it: [[${node}# systemctl stop nyxd]]`,
 };

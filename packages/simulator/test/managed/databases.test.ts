@@ -140,6 +140,16 @@ describe.skipIf(OTHER_BUILD)('a lost replica', () => {
     untilWrite(2000);
   });
 
+  it('is not mistaken for a fault of the primary in the moment after its fencing', () => {
+    let isWorking = false;
+    const { scene, status, steps } = started('postgresql', { deviceWorks: () => isWorking });
+    scene.kill(SECOND);
+    scene.runFor(LONG_MS);
+    isWorking = true;
+    scene.runUntil(() => status()?.nodes[1]?.state === 'fenced', 10 * LONG_MS, 'the fencing');
+    expect(steps()).toContain('The commits normally continue within seconds');
+  });
+
   it('holds up commits only until the primary has won at the witness', () => {
     const documentTerms = { witness: WITNESS, fencing: 'none' } as const;
     const { scene, untilWrite } = started('postgresql', { documentTerms });

@@ -124,5 +124,8 @@ export function waitingCommits(cluster: ConfiguredState, resource: string) {
   }
   const why = phrase('commits-await-record', { resource, node });
   const unwritable = state.nodes.find((each) => isMember(each) && each.diskError !== null)?.name;
-  return waiting(why, unwritable ? phrase('repair-state-disk', { node: unwritable }) : phrase('check-log', { node }));
+  return waiting(
+    why,
+    unwritable ? phrase('repair-state-disk', { node: unwritable }) : phrase('await-record', { node }),
+  );
 }
