@@ -69,6 +69,8 @@ const withoutServiceNetwork =
     const host = pair.host(roles[role]);
     await pair.site.plugService(host, false);
     if (role === 'primary') await pair.untilPromoted(roles.primary);
+    // A switchover that comes before the cluster has noticed the fault succeeds, and is turned back.
+    await pair.untilStatus('no takeover', ({ takeoverGaps }) => Boolean(takeoverGaps?.length));
     return { repair: () => pair.site.plugService(host, true), mayStopTakeover: true };
   };
 
