@@ -8,6 +8,7 @@ import { planWithFutureScores } from '../health/future-scores.ts';
 import { decideMove } from '../replicated/apply/commands/requests.ts';
 import { primitivesNamed } from '../replicated/apply/names.ts';
 import { activityIn, activityOf } from '../replicated/model/activity.ts';
+import { isAvoidedForClients } from '../replicated/state/agent-attributes.ts';
 import { type ConfiguredState, isNodeOnline, onlineNames, withCommitted } from '../replicated/state/cluster-state.ts';
 import { withLatestEvents } from '../replicated/state/reporting-data.ts';
 import type { Refusal } from '../reporting/refusals.ts';
@@ -178,6 +179,13 @@ function returnRefusal(view: View, move: Move, { first, plan, afterward }: Forec
     return {
       message: t`${resource} would not stay on ${listed(places)}: it would move to ${elsewhere} immediately, because ${needy} cannot run otherwise`,
       remedy: t`To see what keeps ${needy} off ${elsewhere}, run: [[nyxctl why ${needy} ${elsewhere}]]`,
+    };
+  // Nyx's own preference for a node that clients reach is none that an operator could lower.
+  const isUnreached = (node: string): boolean => isAvoidedForClients(view.state.agentAttributes, node);
+  if (places.some(isUnreached) && !isUnreached(elsewhere))
+    return {
+      message: t`${resource} would not stay on ${listed(places)}: clients cannot reach that node, so it would move to ${elsewhere} immediately`,
+      remedy: t`Repair the network failure that the status shows, and then repeat the move: [[nyxctl status]]`,
     };
   if (isPromotable(move))
     return {
