@@ -36,12 +36,14 @@ class Node {
   readonly root = mkdtempSync(join(tmpdir(), 'nyx-redis-'));
   readonly data = join(this.root, 'data');
   readonly config = join(this.root, 'redis.conf');
+  readonly port: number;
   readonly #database: LocalDatabase;
   readonly #server: readonly string[];
   readonly #peer: string;
   #facts: DatabaseFacts | null = null;
 
   constructor(address: string, peer: string, port: number) {
+    this.port = port;
     const { root, data, config } = this;
     const password = JSON.stringify(PASSWORD);
     shell(`cd ${root}; mkdir data conf.d; chown -R redis: .`);
@@ -146,6 +148,18 @@ describe.runIf(isRunnable)('a Redis server', { timeout: 60_000 }, () => {
     expect(shell('ps -ww -u redis -o args')).not.toContain(PASSWORD);
   });
 
+  test('is not promoted if it refuses synchronous mode, and not demoted if it refuses that', async () => {
+    const [node] = await nodes();
+    await node.must('start');
+    await node.ask('ACL SETUSER default -config|set');
+    expect(JSON.stringify(await node.run('promote'))).toContain('NOPERM');
+    expect(await node.ask('SET a 1')).toMatch(/^READONLY/);
+    await node.ask('ACL SETUSER default +config|set');
+    await node.must('promote');
+    await node.ask('ACL SETUSER default -replicaof');
+    expect(JSON.stringify(await node.run('demote'))).toContain('NOPERM');
+  });
+
   test('writes alone after a promotion in a cluster with an earlier release', async () => {
     const [node] = await nodes();
     await node.must('start');
@@ -213,6 +227,18 @@ describe.runIf(isRunnable)('a Redis server', { timeout: 60_000 }, () => {
     expect(await node.look()).toMatchObject({ role: 'stopped' });
   });
 
+  test('shuts down without being killed although a script does not end, and keeps its writes', async () => {
+    const [node] = await nodes();
+    await node.beAlone();
+    await node.ask('SET a 1\nCONFIG SET busy-reply-threshold 100');
+    const script = node.ask(`EVAL "redis.call('SET', 'a', 2) while true do end" 0`).catch(() => {});
+    await node.until({ role: 'silent', reason: expect.stringContaining('BUSY') });
+    await node.must('stop', 'start');
+    await script;
+    expect(readFileSync(join(node.root, 'log'), 'utf8')).toContain('ready to exit');
+    expect(await node.ask('GET a')).toBe('1');
+  });
+
   test('names the cause of a failed start, and asks for a new copy only for damaged files', async () => {
     const [node] = await nodes();
     await node.beAlone();
@@ -223,6 +249,7 @@ describe.runIf(isRunnable)('a Redis server', { timeout: 60_000 }, () => {
       return node.run('start').then((answer) => JSON.stringify(answer));
     };
     expect(await startWith('appendonly no\n')).toContain('must set appendonly to yes');
+    expect(await startWith('rename-command config ""\n')).toContain('must not rename the command CONFIG');
     expect(await startWith('include /missing.conf\n')).toContain('/missing.conf cannot be read');
     expect(await startWith(`include ${node.config}\n`)).toContain('cannot be read');
     expect(await startWith('requirepass two words\n')).toMatch(/^(?!.*two words).*wrong number of arguments/);
@@ -265,6 +292,27 @@ describe.runIf(isRunnable)('a Redis pair', { timeout: 60_000 }, () => {
     replica.signal('SIGSTOP');
     await primary.until({ hasReplica: false });
     await vi.waitFor(async () => expect(await primary.ask('SET a 1')).toMatch(/^NOREPLICAS/), DEADLINE);
+    await primary.must('demote');
+    expect(await primary.look()).toMatchObject({ isAhead: true });
+  });
+
+  test('does not take a further replica for its peer', async () => {
+    const [primary, replica] = await pair();
+    const further = new Node('127.0.0.3', '127.0.0.1', primary.port);
+    const attach = async (): Promise<void> => {
+      await further.must('start');
+      await further.order({ type: 'follow', mayDiscard: true });
+      await vi.waitFor(async () => expect(await primary.ask('INFO')).toContain('good_slaves:2'), DEADLINE);
+      await primary.look();
+    };
+    await attach();
+    await further.must('stop');
+    await primary.look();
+    expect(await primary.ask('SET a 1')).toBe('OK');
+    await attach();
+    await replica.crash();
+    await primary.until({ hasReplica: false });
+    expect(await primary.ask('SET a 2')).toMatch(/^NOREPLICAS/);
     await primary.must('demote');
     expect(await primary.look()).toMatchObject({ isAhead: true });
   });

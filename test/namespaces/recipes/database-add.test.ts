@@ -68,6 +68,9 @@ describe.skipIf(!canRunSoftware || skipReasonForSystemd() !== null)('nyxctl data
     it('needs --overwrite, and then loses no write to a broken replication', DEADLINE, async () => {
       const { pair, first, second, add } = await startHosts(site());
       for (const node of pair.nodes) await pair.run(node, `redis-cli set owner ${node}`);
+      await pair.run(first, `echo 'rename-command CONFIG ""' >>/etc/redis/redis.conf`);
+      expect(await pair.ask(first, `${add} 2>&1`)).toContain('renames the command CONFIG');
+      await pair.run(first, 'cp -p /root/redis.conf /etc/redis; systemctl is-active redis-server');
       await pair.run(first, add);
       expect(await pair.ask(second, `${add} 2>&1`)).toContain('have user data');
       expect(await pair.ask(second, 'redis-cli get owner')).toBe(second);

@@ -96,11 +96,20 @@ export async function runClient(command: ClientCommand, signal: AbortSignal, inp
 export class ClientSession {
   readonly #command: () => ClientCommand | Promise<ClientCommand>;
   readonly #echo: (word: string) => string;
+  readonly #errorReply: RegExp | undefined;
   #open: { readonly program: ClientProgram; readonly lines: AsyncIterator<string> } | null = null;
   #count = 0;
 
-  /** `echo` returns the statement that prints a word on a line of its own. */
-  constructor(command: () => ClientCommand | Promise<ClientCommand>, echo: (word: string) => string) {
+  /**
+   * `echo` returns the statement that prints a word on a line of its own. `errorReply` matches the errors of a client that
+   * prints them among its results, and goes on with the next statement.
+   */
+  constructor(
+    command: () => ClientCommand | Promise<ClientCommand>,
+    echo: (word: string) => string,
+    errorReply?: RegExp,
+  ) {
+    this.#errorReply = errorReply;
     this.#command = command;
     this.#echo = echo;
   }
@@ -119,6 +128,7 @@ export class ClientSession {
       const answer: string[] = [];
       for (let line = await lines.next(); !line.done; line = await lines.next()) {
         if (line.value === end) return answer;
+        if (this.#errorReply?.test(line.value)) throw new Error(line.value.trim());
         answer.push(line.value);
       }
       throw new Error((await program.ended) ?? answer.join(' '));

@@ -1,7 +1,7 @@
 /** Prepares a host for Redis as Debian packages it. Clients and the replica share one password. */
 import { existsSync } from 'node:fs';
 import { glob, stat } from 'node:fs/promises';
-import { type RedisConfig, readRedisConfig, redisPaths } from '@nyx/agents';
+import { type RedisConfig, readRedisConfig, redisPaths, renamedCommand } from '@nyx/agents';
 import { marked, NyxError } from '@nyx/foundation';
 import type { DatabaseSetup, SetupHost } from './database-setup.ts';
 
@@ -70,6 +70,11 @@ export const redisSetup: DatabaseSetup = {
     if (!isIncluded && (config.get('requirepass') || password) !== password)
       throw new NyxError('NYX_CLI_DATABASE_FAILED', `Redis has a password that differs from the secret ${name}.`, {
         remedy: marked`Enter the password that the clients use, and then repeat the command on both hosts: [[nyxctl secret set ${name}]]`,
+      });
+    const command = renamedCommand(config);
+    if (command !== null)
+      throw new NyxError('NYX_CLI_DATABASE_FAILED', `${CONFIG} renames the command ${command}, which Nyx needs.`, {
+        remedy: `Delete that rename-command line, and repeat the command. To keep ${command} from clients, give them an ACL user.`,
       });
     if (!isIncluded) await prepareSnapshot(host, config);
     const lines = [

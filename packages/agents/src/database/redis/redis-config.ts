@@ -9,7 +9,7 @@ import { DriverError } from '../driver.ts';
 const FILE_COUNT_MAX = 100;
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', b: '\b', a: '\x07' };
 
-/** The first argument of each directive's last occurrence, by the directive's name in lower case. */
+/** The first argument of each directive's last occurrence, by the directive's name in lower case. See also {@link renamedCommand}. */
 export type RedisConfig = ReadonlyMap<string, string>;
 
 function firstArgument(text: string): string {
@@ -36,13 +36,18 @@ export async function readRedisConfig(file: string): Promise<RedisConfig> {
     if (typeof text !== 'string') throw new DriverError(OCF_EXIT.notInstalled, t`${path} cannot be read`);
     for (const [, directive = '', rest = ''] of text.matchAll(/^[ \t]*([a-z][\w-]*)[ \t]+(.*)/gim)) {
       const [name, value] = [directive.toLowerCase(), firstArgument(rest)];
-      if (name !== 'include') config.set(name, value);
+      if (name === 'rename-command') config.set(`${name} ${value.toUpperCase()}`, value);
+      else if (name !== 'include') config.set(name, value);
       else for (const each of await filesMatching(resolve(config.get('dir') ?? '/', value))) await read(each);
     }
   };
   await read(file);
   return config;
 }
+
+/** Returns a command that the driver sends and that the configuration has renamed or disabled, or `null`. */
+export const renamedCommand = (config: RedisConfig): string | null =>
+  ['CLIENT', 'CONFIG', 'ECHO', 'INFO', 'REPLICAOF'].find((name) => config.has(`rename-command ${name}`)) ?? null;
 
 /** Returns the paths of the data. Throws a {@link DriverError} unless the configuration names its directory. */
 export function redisPaths(config: RedisConfig, file: string) {

@@ -29,12 +29,24 @@ export const positionOf = (info: RedisInfo) => ({
 export const hasSource = (info: RedisInfo): boolean =>
   info.master_port !== '0' && info.master_host !== 'no-such-master';
 
-/** Returns the replica that has its copy and receives the log. The peer's addresses tell it from a user's own replica. */
-export function attachedReplica(info: RedisInfo, addresses: readonly string[]) {
-  const replicas = listOf(info, /^slave\d+$/);
-  const replica = replicas.find(({ ip = '' }) => addresses.includes(ip)) ?? replicas[0];
-  if (replica?.state !== 'online') return null;
-  return { address: replica.ip ?? '', offset: Number(replica.offset), silentSeconds: Number(replica.lag) };
+/** Tells the peer's replica from a user's further replicas, among those that have their copy and receive the log. */
+export class AttachedReplicas {
+  /** Until then, the peer may connect from an address that is none of its links, as on a site that replicates by name. */
+  #knowsPeer = false;
+
+  /** `furtherCount` counts the other replicas that satisfy `min-replicas-to-write`. */
+  read(info: RedisInfo, addresses: readonly string[]) {
+    // The connection from before a reboot or a break can stay listed for a minute, beside the new one.
+    const replicas = listOf(info, /^slave\d+$/)
+      .filter(({ state }) => state === 'online')
+      .map(({ ip = '', offset, lag }) => ({ address: ip, offset: Number(offset), silentSeconds: Number(lag) }))
+      .toSorted((one, other) => one.silentSeconds - other.silentSeconds);
+    const isPeer = ({ address }: { address: string }): boolean => addresses.includes(address);
+    this.#knowsPeer ||= replicas.some(isPeer);
+    if (!this.#knowsPeer) return { replica: replicas[0] ?? null, furtherCount: 0 };
+    const further = replicas.filter((each) => !isPeer(each) && each.silentSeconds <= SILENCE_MAX_SECONDS);
+    return { replica: replicas.find(isPeer) ?? null, furtherCount: further.length };
+  }
 }
 
 /**

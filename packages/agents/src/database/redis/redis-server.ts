@@ -4,16 +4,16 @@
  */
 import { basename, dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { t } from '@nyx/foundation';
+import { errorMessage, t } from '@nyx/foundation';
 import { OCF_EXIT } from '../../core/ocf-exit-code.ts';
 import { asUser, type ClientSession, runClient } from '../client-programs.ts';
 import type { PrimaryFacts, ReplicaFacts, ReplicationFault } from '../database-contract.ts';
 import { fileStatus, readSmallFile } from '../database-files.ts';
 import { type DatabaseServer, type DriverCall, DriverError, NEEDS_COPY, type ServerLayout } from '../driver.ts';
 import { serverProcesses } from '../server-processes.ts';
-import { type RedisConfig, type RedisPaths, readRedisConfig, redisPaths } from './redis-config.ts';
+import { type RedisConfig, type RedisPaths, readRedisConfig, redisPaths, renamedCommand } from './redis-config.ts';
 import {
-  attachedReplica,
+  AttachedReplicas,
   hasSource,
   isEmpty,
   isPrimary,
@@ -54,6 +54,7 @@ export class RedisServer implements DatabaseServer {
   readonly #parameters: Readonly<Record<'config' | 'bin' | 'client_bin' | 'user' | 'rundir' | 'port', string>>;
   readonly #session: ClientSession;
   readonly #unconfirmed = new UnconfirmedWrites();
+  readonly #replicas = new AttachedReplicas();
   #config: RedisConfig | null = null;
   /** The run of the server that was ordered to follow, and has data that this would discard. */
   #refusedRun: string | null = null;
@@ -102,6 +103,9 @@ export class RedisServer implements DatabaseServer {
     // As an argument, this setting could make the server load append-only files that it had stopped writing long ago.
     if (this.#config.get('appendonly')?.toLowerCase() !== 'yes')
       throw new DriverError(OCF_EXIT.notInstalled, t`${config} must set appendonly to yes`);
+    const command = renamedCommand(this.#config);
+    if (command !== null)
+      throw new DriverError(OCF_EXIT.notInstalled, t`${config} must not rename the command ${command}`);
   }
 
   async identifyData(): Promise<string | null> {
@@ -114,14 +118,15 @@ export class RedisServer implements DatabaseServer {
     const description = isEmpty(info) ? t`no keys` : t`keys: ${keyCount(info)}, last write: ${written} UTC`;
     const facts = { description, isEmpty: isEmpty(info), position: positionOf(info) };
     return isPrimary(info)
-      ? { ...facts, ...this.#primaryFacts(info, call) }
+      ? { ...facts, ...(await this.#primaryFacts(info, call)) }
       : { ...facts, ...(await this.#replicaFacts(info, call)) };
   }
 
-  #primaryFacts(info: RedisInfo, { peer }: DriverCall) {
-    const replica = attachedReplica(info, peer?.addresses ?? []);
+  async #primaryFacts(info: RedisInfo, { peer, isMixed, signal }: DriverCall) {
+    const { replica, furtherCount } = this.#replicas.read(info, peer?.addresses ?? []);
     // Redis reports this field only while it enforces a number of replicas.
     const isSynchronous = info.min_slaves_good_slaves !== undefined;
+    if (isSynchronous && !isMixed) await this.#requireReplicas(1 + furtherCount, signal);
     if (!isSynchronous || replica === null) this.#unconfirmed.forget();
     const { offset } = positionOf(info);
     return {
@@ -131,6 +136,12 @@ export class RedisServer implements DatabaseServer {
       waitingMs: this.#unconfirmed.note(offset, replica?.offset ?? offset, performance.now()),
       confirmedOffset: replica?.offset ?? null,
     } as const;
+  }
+
+  /** Redis only counts its replicas, so a user's further replica would let it write on without the peer. */
+  async #requireReplicas(count: number, signal: AbortSignal): Promise<void> {
+    const [, required] = await this.#session.ask('CONFIG GET min-replicas-to-write', signal);
+    if (Number(required) !== count) await this.#session.ask(`CONFIG SET min-replicas-to-write ${count}`, signal);
   }
 
   /** From the start of a full resynchronization until its copy is on disk, or forever if Redis could not load it. */
@@ -224,7 +235,11 @@ export class RedisServer implements DatabaseServer {
   }
 
   async prepareStop(call: DriverCall): Promise<void> {
-    const info = await askInfo(this.#session, call.signal);
+    const info = await askInfo(this.#session, call.signal).catch(async (error: unknown) => {
+      // A script that does not end makes Redis refuse every other command, and ignore the stop signal.
+      if (errorMessage(error).startsWith('BUSY ')) await this.#session.ask('SHUTDOWN NOSAVE NOW', call.signal);
+      throw error;
+    });
     if (isPrimary(info)) await this.demote(call);
     // The append-only files have everything. A snapshot would take long, and a full disk would prevent the shutdown.
     if (info.aof_enabled === '1')
@@ -245,23 +260,24 @@ export class RedisServer implements DatabaseServer {
   }
 
   async promote({ isMixed, signal }: DriverCall): Promise<void> {
-    // The session ends at the first error, so the promotion cannot happen without the setting.
-    await this.#session.ask(`${setSynchronous(!isMixed)}\nREPLICAOF NO ONE`, signal);
+    // In one request, the promotion would also happen if the setting is refused.
+    await this.#session.ask(setSynchronous(!isMixed), signal);
+    await this.#session.ask('REPLICAOF NO ONE', signal);
   }
 
   /** The replica stays attached to the demoted server, and both keep their history, so neither needs a new copy. */
   async demote(call: DriverCall): Promise<void> {
     const info = parseInfo(await this.#session.ask(`CLIENT PAUSE ${call.timeoutMs} WRITE\nINFO`, call.signal));
     this.#aheadRun = (await this.#untilReplicaHas(info, call)) ? null : (info.run_id ?? null);
+    await this.#session.ask(`REPLICAOF ${NO_SOURCE.join(' ')}`, call.signal);
     // Clients must look for the new primary. Their paused writes were never executed.
-    const disconnectClients = 'CLIENT KILL TYPE normal\nCLIENT KILL TYPE pubsub';
-    await this.#session.ask(`REPLICAOF ${NO_SOURCE.join(' ')}\n${disconnectClients}\nCLIENT UNPAUSE`, call.signal);
+    await this.#session.ask('CLIENT KILL TYPE normal\nCLIENT KILL TYPE pubsub\nCLIENT UNPAUSE', call.signal);
   }
 
   /** Waits until the replica has the log up to the position in `paused`, or has stopped making progress. Returns which. */
   async #untilReplicaHas(paused: RedisInfo, call: DriverCall): Promise<boolean> {
-    const addresses = call.peer?.addresses ?? [];
-    const [{ history, offset }, first] = [positionOf(paused), attachedReplica(paused, addresses)];
+    const replicaIn = (info: RedisInfo) => this.#replicas.read(info, call.peer?.addresses ?? []).replica;
+    const [{ history, offset }, first] = [positionOf(paused), replicaIn(paused)];
     if (first === null || first.offset >= offset) return first !== null;
     // The replica's own confirmation takes up to a second, in which no client can write.
     const [peer, done] = [this.#openPeer(first.address), new AbortController()];
@@ -276,7 +292,7 @@ export class RedisServer implements DatabaseServer {
     try {
       let progress = { offset: first.offset, atMs: performance.now() - first.silentSeconds * 1000 };
       while (!done.signal.aborted && performance.now() - progress.atMs < (SILENCE_MAX_SECONDS + 1) * 1000) {
-        const replica = attachedReplica(await askInfo(this.#session, call.signal), addresses);
+        const replica = replicaIn(await askInfo(this.#session, call.signal));
         if (replica === null || replica.offset >= offset) return replica !== null;
         if (replica.offset > progress.offset) progress = { offset: replica.offset, atMs: performance.now() };
         await pause(POLL_MS, undefined, { signal: call.signal });

@@ -3,9 +3,11 @@ import { ClientSession } from '../client-programs.ts';
 
 /**
  * `redis-cli` outlives its connection, and only prints an error for each further command. So its first line of error
- * output ends it. With `-e`, the server's error replies go there too.
+ * output ends it.
  */
-const UNTIL_FIRST_ERROR = '{ "$0" -e --raw "$@" 2>&1 >&3 | { head -n 1 >&2; kill 0; }; } 3>&1';
+const UNTIL_FIRST_ERROR = '{ "$0" --raw "$@" 2>&1 >&3 | { head -n 1 >&2; kill 0; }; } 3>&1';
+/** The server's errors begin with a code such as `ERR`. `-e` has no effect on commands that `redis-cli` reads from its input. */
+const ERROR_REPLY = /^[A-Z]{3,} /;
 
 export interface RedisLogin {
   readonly program: string;
@@ -29,6 +31,7 @@ export const openSession = (login: () => Promise<RedisLogin>): ClientSession =>
       return { user, environment, words: ['sh', '-c', UNTIL_FIRST_ERROR, program, ...options] };
     },
     (word) => `ECHO ${word}`,
+    ERROR_REPLY,
   );
 
 export const askInfo = async (session: ClientSession, signal: AbortSignal): Promise<RedisInfo> =>
