@@ -187,11 +187,23 @@ describe.skipIf(OTHER_BUILD)('a replica', () => {
 
   it('that lacks the last writes of a demoted Redis primary is not promoted', () => {
     const { scene, servers, until } = started('redis');
-    servers.isDemotedAhead = true;
+    servers.isLinkBroken = true;
+    scene.runFor(500);
     scene.ask(FIRST, { type: 'move', resource: 'data', node: SECOND });
     scene.runUntil(() => scene.log.includes(`demote data ${FIRST}`));
+    until('primary,broken');
+    servers.isLinkBroken = false;
     until('primary,current');
     expect(scene.log).not.toContain(`promote data ${SECOND}`);
+  });
+
+  it('that clients cannot reach is no destination of a move, and the refusal names the network', () => {
+    const { scene } = started('redis');
+    const failure = { reason: 'its service interface has no carrier', affectsClients: true };
+    scene.host(SECOND).manager?.take({ type: 'network-failure', failure });
+    scene.runFor(5000);
+    const { refusal } = scene.ask(FIRST, { type: 'move', resource: 'data', node: null });
+    expect(refusal?.message).toContain('data would not stay on node-2: clients cannot reach that node');
   });
 
   it('that cannot start with its data gets the rebuild as its step, and why suggests no cleanup', () => {

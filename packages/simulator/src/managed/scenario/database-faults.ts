@@ -94,7 +94,14 @@ export class DatabaseFaults {
         servers.isLinkBroken ||= random.chance(0.5);
         this.#setReached(host, false);
       },
-      'an operator moves the database': () => this.#ask(host, { type: 'move', resource: DATA, node: null }),
+      'an operator moves the database': () => {
+        if (random.chance(0.5)) {
+          cluster.say('replication breaks just before the move');
+          servers.isLinkBroken = true;
+          this.#runFor(500);
+        }
+        this.#ask(host, { type: 'move', resource: DATA, node: null });
+      },
       'an operator turns maintenance mode on': () =>
         this.#ask(host, { type: 'maintenance', begins: true, nodes: [], resources: [] }),
       [`an operator puts ${host.name} in standby`]: () =>

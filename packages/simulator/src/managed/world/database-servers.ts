@@ -4,6 +4,7 @@
  *
  * The three kinds differ in what a replica keeps. PostgreSQL stores what it has received. The others lose what they have
  * not applied when they restart, and Redis copies its primary by itself. The client of Redis sends `WAIT`.
+ * A switchover of Redis must also keep the writes that still wait, because other clients have got their reply.
  */
 
 import type { DatabaseKind, DatabaseWork, Effects, InputBody, OperationInFlight } from '@nyx/crm/core';
@@ -55,6 +56,8 @@ interface Server {
   hasDiverged: boolean;
   isPaused: boolean;
   isSynchronous: boolean;
+  /** Redis was demoted with writes that its replica lacks. It is a switchover while clients and the peer reach the host. */
+  ahead: 'switchover' | 'failover' | null;
   /** The commits that wait for the replica, by their place in the log. */
   waiting: { readonly index: number; readonly sinceMs: number }[];
 }
@@ -74,8 +77,6 @@ export class DatabaseServers implements ManagedChecker {
   /** The hosts that clients cannot reach. */
   readonly unreached = new Set<ManagedHost>();
   lastAcknowledgedMs = 0;
-  /** Every demotion ends like that of a Redis primary whose replica has not confirmed its last writes. */
-  isDemotedAhead = false;
   readonly #cluster: ManagedCluster;
   readonly #kind: DatabaseKind;
   readonly #copies: readonly Copy[];
@@ -130,7 +131,7 @@ export class DatabaseServers implements ManagedChecker {
     const copy = resource === DATA && this.#copyOn(host);
     if (!copy) return;
     const server = { run: '', isLinked: false, hasDiverged: false, isPaused: false, isSynchronous: true, waiting: [] };
-    copy.server = isActive ? server : null;
+    copy.server = isActive ? { ...server, ahead: null } : null;
     this.#beginRun(copy);
   }
 
@@ -143,8 +144,12 @@ export class DatabaseServers implements ManagedChecker {
       isPaused: false,
       isSynchronous: true,
       waiting: [],
+      ahead: null,
     });
-    if (!isPromoted) return;
+    if (!isPromoted) return this.#handOver(copy);
+    const former = this.#other(copy);
+    if (former.server?.ahead === 'switchover' && this.#isServing(former.host) && !copy.isForced)
+      throw new Violation(this.property, `a switchover to ${host.name} loses the last writes of ${former.host.name}`);
     // Beside a node at feature level 1, the timeouts of these servers end synchronous mode.
     if (this.#kind !== 'postgresql' && host.manager?.core.databaseContext(DATA)?.isMixed)
       copy.server.isSynchronous = false;
@@ -189,6 +194,17 @@ export class DatabaseServers implements ManagedChecker {
     return { effectAt: 0 };
   }
 
+  /** The demotion of Redis waits for a replica that makes progress. */
+  #handOver(copy: Copy): void {
+    const { files, server, host } = copy;
+    if (this.#kind !== 'redis' || !files || !server) return;
+    const { files: theirs, server: replica } = this.#other(copy);
+    if (theirs && replica?.isLinked && !replica.hasDiverged && !this.isLinkBroken && follows(theirs.log, files.log))
+      theirs.log = [...files.log];
+    else if (theirs?.log.at(-1) !== files.log.at(-1))
+      server.ahead = host.manager?.core.databaseContext(DATA)?.isMixed === false ? 'switchover' : 'failover';
+  }
+
   #carryOut(host: ManagedHost, { order }: DatabaseWork): void {
     const { manager } = host;
     const copy = this.#copyOn(host);
@@ -226,6 +242,7 @@ export class DatabaseServers implements ManagedChecker {
     if (order.type === 'disconnect') Object.assign(server, { isLinked: false, hasDiverged: false });
     if (order.type !== 'follow') return null;
     if (!source) return 'the primary does not answer';
+    server.ahead = null;
     const mayRewind = order.mayDiscard && this.#kind !== 'mariadb';
     if (!follows(files.log, source.log) && mayRewind) this.#discard(copy, source);
     Object.assign(server, { isLinked: true, hasDiverged: !follows(files.log, source.log) });
@@ -271,7 +288,7 @@ export class DatabaseServers implements ManagedChecker {
       ...shared,
       role: 'replica',
       run: server.run,
-      isAhead: this.isDemotedAhead && files.wasPrimary,
+      isAhead: server.ahead !== null,
       link,
       fault: link === 'connecting' ? fault : null,
       lagSeconds: Math.floor(((files.log.length - files.applied) * TICK_MS) / 1000),
@@ -282,6 +299,8 @@ export class DatabaseServers implements ManagedChecker {
   // The servers.
 
   #tick(): void {
+    for (const { server, host } of this.#copies)
+      if (server?.ahead === 'switchover' && !this.#isServing(host)) server.ahead = 'failover';
     for (const copy of this.#copies) if (!this.#isPrimary(copy)) this.#replicate(copy);
     for (const copy of this.#copies) if (this.#isPrimary(copy)) this.#commit(copy);
     this.#cluster.queue.after(TICK_MS, () => this.#tick());
@@ -355,6 +374,13 @@ export class DatabaseServers implements ManagedChecker {
 
   #isPrimary({ host }: Copy): boolean {
     return host.agents?.promoted.has(DATA) ?? false;
+  }
+
+  /** Whether clients reach the host, and every running manager has it online. */
+  #isServing(host: ManagedHost): boolean {
+    const isOnlineFor = ({ manager }: ManagedHost): boolean =>
+      manager?.core.status().nodes.some(({ name, state }) => name === host.name && state === 'online') ?? true;
+    return host.manager !== null && !this.unreached.has(host) && this.#cluster.hosts.every(isOnlineFor);
   }
 
   /** Returns the files of the peer, if it is a primary that the copy can reach. */

@@ -14,7 +14,7 @@ import {
   sourceAttribute,
 } from '../../rules/database-attributes.ts';
 import { keepsDatabaseRecords } from '../../rules/database-copies.ts';
-import { isUnreachableForClients, withChange } from '../../state/agent-attributes.ts';
+import { isAvoidedForClients, withChange } from '../../state/agent-attributes.ts';
 import type { ClusterState, ConfiguredState, NodeRecord } from '../../state/cluster-state.ts';
 import { type DatabaseRecord, isCurrentReplica, withoutCurrentReplica } from '../../state/database-record.ts';
 import { recordOf, reportOf, updateRecords } from '../../state/databases.ts';
@@ -30,8 +30,8 @@ export function applyDatabaseReport(
   if (!keepsDatabaseRecords(state) || !databaseNamed(configuration, resource)) return;
   const isNewPrimary = report.role === 'primary' && reportOf(state, resource, node.name)?.role !== 'primary';
   node.databases = [...(node.databases ?? []).filter((each) => each.resource !== resource), report];
-  // A switchover must lose nothing. If no client reaches this node, it is a failover, which may lose Redis's last writes.
-  if (report.isAhead && !isUnreachableForClients(state.agentAttributes, node.name))
+  // A switchover must lose nothing. If clients reach only the peer, it is a failover, which may lose Redis's last writes.
+  if (report.isAhead && !isAvoidedForClients(state.agentAttributes, node.name))
     updateRecords(state, (record) =>
       record.resource === resource && record.primary.node === node.name ? withoutCurrentReplica(record) : record,
     );
