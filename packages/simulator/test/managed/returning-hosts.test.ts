@@ -234,3 +234,29 @@ describe('with a preference for the returning host', () => {
     expect(stopAfterReturn(5000)).not.toThrow();
   });
 });
+
+describe('with a separation', () => {
+  /** Returns a function that shows the checker a stop of the service, once its last node is online again. */
+  function stopAfterReturn(nodeCount: number): () => void {
+    const resources = `  batch: { ${DUMMY} }\nconstraints: [{ separate: batch, from: service }]\n`;
+    const scene = started({ nodeCount, resources });
+    const last = `node-${nodeCount}`;
+    const checker = new ReturnsStopNothing(scene.cluster);
+    scene.cluster.addChecker(checker);
+    scene.kill(last);
+    scene.runFor(15_000);
+    scene.boot(last);
+    scene.runUntil(() => scene.core('node-1').state.nodes.at(-1)?.condition === 'online', 30_000, 'the return');
+    const monitor = scene.host('node-1').agents?.monitors.find(({ resource }) => resource === 'web');
+    assert(monitor, 'the service runs on node-1');
+    return () => checker.onOperation(scene.host('node-1'), { ...monitor, kind: 'stop', operation: 'stop' });
+  }
+
+  it('the checker reports a stop if both services were running', () => {
+    expect(stopAfterReturn(3)).toThrow('had returned');
+  });
+
+  it('the checker accepts a stop if the separated service had no node', () => {
+    expect(stopAfterReturn(2)).not.toThrow();
+  });
+});

@@ -33,6 +33,8 @@ interface Watch {
   /** The loss of a peer explains any stop, except of the resources that were taken over since. `null` without a loss. */
   takenOver: Set<string> | null;
   readonly returned: Set<ManagedHost>;
+  /** The primitives that ran nowhere, or were promoted nowhere although they can be, when one of those hosts returned. */
+  readonly down: Set<string>;
   peers: readonly ManagedHost[];
   version: string | undefined;
   quietLooks: number;
@@ -62,7 +64,15 @@ export class ReturnsStopNothing implements ManagedChecker {
     if (!manager) return;
     const version = manager.core.state.committed.version?.digest;
     const watch = entryOf(this.#watches, host, (): Watch => {
-      return { hasReason: true, takenOver: null, returned: new Set(), peers: [], version, quietLooks: 0 };
+      return {
+        hasReason: true,
+        takenOver: null,
+        returned: new Set(),
+        down: new Set(),
+        peers: [],
+        version,
+        quietLooks: 0,
+      };
     });
     if (REASONS.includes(type) && !isEqualScore(input)) this.#noteReason();
     // A merge can bring a command that was given in another partition.
@@ -72,10 +82,17 @@ export class ReturnsStopNothing implements ManagedChecker {
     if (watch.peers.some((peer) => !peers.includes(peer))) watch.takenOver = new Set();
     for (const peer of peers.filter((each) => !watch.peers.includes(each))) {
       watch.returned.add(peer);
+      for (const id of this.#downIn(manager.core)) watch.down.add(id);
       if (holdsLimitedRole(peer)) watch.hasReason = true;
       if (!watch.hasReason) this.evaluations++;
     }
     Object.assign(watch, { peers, quietLooks: 0 });
+  }
+
+  #downIn({ configuration }: ManagerCore): readonly string[] {
+    return (configuration ? placedPrimitives(configuration) : []).flatMap(({ primitive: { id }, clone }) =>
+      this.#cluster.hosts.some(({ agents }) => agents?.[clone?.promotion ? 'promoted' : 'active'].has(id)) ? [] : id,
+    );
   }
 
   onAgent(_host: ManagedHost, { kind, expectedExitCode }: OperationInFlight, ending: AgentEnding | null): void {
@@ -91,7 +108,10 @@ export class ReturnsStopNothing implements ManagedChecker {
     if (!INTERRUPTING.includes(kind) || watch.hasReason || watch.takenOver?.has(resource) === false) return;
     const returned = [...watch.returned].map(({ name }) => name);
     const mayMove =
-      (!staysInPlace(core) || followsBan(core, resource) || followsPreference(core, resource, host.name, returned)) &&
+      (!staysInPlace(core) ||
+        followsBan(core, resource) ||
+        followsPreference(core, resource, host.name, returned) ||
+        makesRoom(core, resource, watch.down)) &&
       core.state.nodes.some((node) => returned.includes(node.name) && isOnline(node));
     if (returned.length === 0 || mayMove) return;
     const names = returned.join(' and ');
@@ -106,6 +126,7 @@ export class ReturnsStopNothing implements ManagedChecker {
       if (watch.quietLooks < 2) continue;
       Object.assign(watch, { hasReason: false, takenOver: null });
       watch.returned.clear();
+      watch.down.clear();
     }
   }
 }
@@ -167,7 +188,34 @@ function followsPreference(
   );
 }
 
-/** True if every resource is sticky, and no setting other than a location can give it a reason to use one more node. */
+/**
+ * True if a separation among the resource's relatives gives one of them a use for a further node: it is down, it would rather be
+ * on another node, or a clone could have more instances.
+ */
+function makesRoom(core: ManagerCore, resource: string, down: ReadonlySet<string>): boolean {
+  const { configuration, state } = core;
+  const placed = configuration && primitiveOf(configuration, resource);
+  if (!placed) return false;
+  const related = relatedTo(configuration, [placed.primitive.id]);
+  const separated = configuration.constraints.flatMap((each) =>
+    each.kind === 'colocation' && each.score < 0 && related.has(each.dependent) ? [each.dependent, each.primary] : [],
+  );
+  if (separated.length === 0) return false;
+  const names = configuration.nodes.map(({ name }): string => name);
+  const scoresOf = (id: string) => state.agentAttributes.filter(({ name }) => name === `master-${id}`);
+  return (
+    names.some((node) => followsPreference(core, resource, node, names)) ||
+    placedPrimitives(configuration).some(
+      ({ primitive: { id }, group, clone }) =>
+        related.has(id) &&
+        (down.has(id) ||
+          new Set(scoresOf(id).map(({ value }) => value)).size > 1 ||
+          (clone !== null && separated.some((each) => [clone.id, group, id].includes(each)))),
+    )
+  );
+}
+
+/** True if every resource is sticky, and no setting other than a location or a separation can give it a reason to use one more node. */
 function staysInPlace({ configuration }: ManagerCore): boolean {
   if (!configuration) return false;
   const { constraints, placement } = configuration;
@@ -177,6 +225,6 @@ function staysInPlace({ configuration }: ManagerCore): boolean {
     placedPrimitives(configuration).every(
       ({ meta, clone }) => meta.stickiness > 0 && (!clone || (clone.interleave && !clone.unique)),
     ) &&
-    constraints.every((each) => each.kind !== 'colocation' || each.score >= 1_000_000)
+    constraints.every((each) => each.kind !== 'colocation' || Math.abs(each.score) >= 1_000_000)
   );
 }

@@ -7,6 +7,7 @@ import { entryOf, Violation } from '../../checkers/checker.ts';
 import type { AgentEnding } from '../world/host-agents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
+import type { Occasion } from '../world/site-agents.ts';
 import { isPinnedTo, partsOf, type SiteService } from '../world/sites.ts';
 import { type ManagedChecker, type OperatorRequest, refusalOf } from './checker.ts';
 import type { SiteFacts } from './site-facts.ts';
@@ -35,6 +36,8 @@ export class InterruptionsAreJustified implements ManagedChecker {
   readonly #leaving = new Map<SiteService, Reason>();
   /** The hosts that each service has left in an optional move, since the last fault, command or score. */
   readonly #left = new Map<SiteService, Set<ManagedHost>>();
+  /** For each such service that worked completely, the replicas whose first scores it should have awaited, as `HOST VOLUME`. */
+  readonly #awaited = new Map<SiteService, ReadonlySet<string>>();
   /** Until when each service may be interrupted for a reason that has just ended. */
   readonly #excusedUntilMs = new Map<SiteService, number>();
 
@@ -43,10 +46,22 @@ export class InterruptionsAreJustified implements ManagedChecker {
     this.#facts = facts;
   }
 
-  /** Call this just before each fault, repair, command and change of a score. */
-  expectChange(): void {
-    this.#left.clear();
+  /**
+   * Call this just before a score changes. The score does not excuse the return of a service that should have waited for it:
+   * a first score that was pending when the service left, or one from the same operation as the score for which it left.
+   */
+  expectScore({ name }: ManagedHost, volume: string, occasion: Occasion): void {
+    this.expectChange((service) => {
+      const awaited = this.#awaited.get(service);
+      if (!awaited || occasion === 'other') return true;
+      return occasion === 'first' && !awaited.has(`${name} ${volume}`);
+    });
+  }
+
+  /** Call this just before each fault, repair and command. */
+  expectChange(isNewsFor: (service: SiteService) => boolean = () => true): void {
     for (const service of this.#facts.site) {
+      if (isNewsFor(service)) this.#left.delete(service);
       const host = this.#facts.hostOf(service);
       if (host && this.#reasonFor(service, host, []))
         this.#excusedUntilMs.set(service, this.#cluster.queue.nowMs + DISPATCH_MS);
@@ -99,7 +114,22 @@ export class InterruptionsAreJustified implements ManagedChecker {
     if (reason === null && !isOutdated)
       throw new Violation(this.property, `${service.id} works on ${host.name}, and is interrupted without a reason`);
     this.#leaving.set(service, reason ?? FORCED);
-    if (reason?.isOptional && !isOutdated) entryOf(this.#left, service, () => new Set<ManagedHost>()).add(host);
+    if (!reason?.isOptional || isOutdated) return;
+    entryOf(this.#left, service, () => new Set<ManagedHost>()).add(host);
+    // A service that is down in part does not wait for the others.
+    if (this.#facts.working(service, host) < partsOf(service).length) this.#awaited.delete(service);
+    else this.#awaited.set(service, new Set(hosts.flatMap((each) => this.#pendingScoresOn(each))));
+  }
+
+  #pendingScoresOn(host: ManagedHost): readonly string[] {
+    return this.#facts.site.flatMap((service) =>
+      service.volumes.flatMap((id) => (this.#facts.isPending(service, host, id) ? `${host.name} ${id}` : [])),
+    );
+  }
+
+  /** True if the service is leaving the host, or has a reason to. */
+  mayLeave(service: SiteService, host: ManagedHost): boolean {
+    return this.#leaving.has(service) || this.#reasonFor(service, host, []) !== null;
   }
 
   /** `asking` are the services whose own reason depends on this one, and so cannot be its reason. */
@@ -113,10 +143,12 @@ export class InterruptionsAreJustified implements ManagedChecker {
     return reasons.toSorted((left, right) => right.priority - left.priority)[0] ?? null;
   }
 
-  /** True for a command, a veto of a volume's agent, a promoted replica, and a failed part that another node could run. */
+  /** True for a command, a veto of a volume's agent, a promoted replica, lost clients, and a failed part that another node could run. */
   #mustLeave(service: SiteService, host: ManagedHost): boolean {
     const facts = this.#facts;
     if (facts.lacksReplica(service, host)) return true;
+    if (facts.isAvoided(host) && facts.hosts.some((to) => !facts.isAvoided(to) && facts.reach(service, to, 'most') > 0))
+      return true;
     const here = facts.reach(service, host, 'least');
     const isMoved = [...this.moved.values()].includes(service);
     return isMoved || here === 0 || facts.hosts.some((to) => to !== host && facts.reach(service, to, 'most') > here);

@@ -2,7 +2,7 @@
  * Says where the services of a site run and could run. It goes by the hosts, the agents and the operator's commands, and
  * shares no code with the scheduler.
  */
-import { type OperationInFlight, reportingOf } from '@nyx/crm/core';
+import { type Effects, type InputBody, type OperationInFlight, reportingOf } from '@nyx/crm/core';
 import { entryOf } from '../../checkers/checker.ts';
 import type { AgentEnding } from '../world/host-agents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
@@ -11,6 +11,10 @@ import type { SiteAgents } from '../world/site-agents.ts';
 import { clonesOf, partsOf, type Site, type SiteService } from '../world/sites.ts';
 import type { ManagedChecker } from './checker.ts';
 import { hasFailed, placedOn } from './true-failures.ts';
+
+/** The attribute with which a node reports that clients have reached only other nodes for some time, and what that weighs. */
+const AVOIDED = '#service-network-avoided';
+const REACH_SCORE = 100_000;
 
 /** What the agent of one primitive has done on one host. Failures count since the last cleanup. */
 interface Instance {
@@ -31,6 +35,11 @@ export class SiteFacts implements ManagedChecker {
   readonly hosts: readonly ManagedHost[];
   /** The names of the hosts in standby. */
   readonly standby = new Set<string>();
+  /** The hosts that clients cannot reach. */
+  readonly unreached = new Set<ManagedHost>();
+  /** Called just before a host begins to be avoided for that reason. */
+  onAvoided = (): void => {};
+  readonly #avoided = new Set<ManagedHost>();
   readonly #agents: SiteAgents;
   readonly #instances = new Map<ManagedHost, Map<string, Instance>>();
   #seenSeq = 0;
@@ -64,6 +73,8 @@ export class SiteFacts implements ManagedChecker {
   }
 
   onPowerLoss(host: ManagedHost): void {
+    this.unreached.delete(host);
+    this.#avoided.delete(host);
     for (const instance of this.#instances.get(host)?.values() ?? [])
       Object.assign(instance, {
         isStarted: false,
@@ -74,13 +85,27 @@ export class SiteFacts implements ManagedChecker {
   }
 
   /** A cleanup takes effect when it is logged. An operation that fails between that and the answer still counts. */
-  onStep({ manager }: ManagedHost): void {
+  onStep(host: ManagedHost, _input: InputBody, { send }: Effects): void {
+    const { manager } = host;
+    for (const { name, value } of send.flatMap((body) => (body.type === 'attributes' ? body.changes : [])))
+      if (name === AVOIDED) this.#noteAvoidance(host, value !== null && this.unreached.has(host));
     const journal = manager ? reportingOf(manager.core.state).journal : [];
     const news = journal.slice(journal.findLastIndex(({ seq }) => seq <= this.#seenSeq) + 1);
     this.#seenSeq = news.at(-1)?.seq ?? this.#seenSeq;
     if (!news.some(({ code }) => code === 'failures-cleared')) return;
     for (const instance of [...this.#instances.values()].flatMap((each) => [...each.values()]))
       Object.assign(instance, { failures: 0, hasFailedPromotion: false, hasFailedLately: false });
+  }
+
+  #noteAvoidance(host: ManagedHost, isAvoided: boolean): void {
+    if (!isAvoided) return void this.#avoided.delete(host);
+    this.onAvoided();
+    this.#avoided.add(host);
+  }
+
+  /** True if clients cannot reach the host, and its manager has waited long enough for that to end. */
+  isAvoided(host: ManagedHost): boolean {
+    return this.#avoided.has(host);
   }
 
   isAvailable(host: ManagedHost): boolean {
@@ -147,19 +172,24 @@ export class SiteFacts implements ManagedChecker {
 
   /** True if an instance that the service needs has yet to start on the host, or to show whether it gets a score. */
   isPreparing(service: SiteService, host: ManagedHost): boolean {
-    if (!this.isAvailable(host)) return false;
-    return clonesOf(service, service.members.length).some((id) => {
-      const { isProbed, failures } = this.instance(host, id);
-      if (!isProbed || failures > 0) return false;
-      const { score, isMonitored } = this.#agents.replica(host, id);
-      return !this.runs(host, id) || (service.volumes.includes(id) && score === null && !isMonitored);
-    });
+    return clonesOf(service, service.members.length).some((id) => this.isPending(service, host, id));
   }
 
-  /** Returns the sum of the service's preference for the host and its promotion scores there. */
+  /** True if the instance of one of the service's clones has yet to start, or to show whether it gets a score. */
+  isPending(service: SiteService, host: ManagedHost, id: string): boolean {
+    const { isProbed, failures } = this.instance(host, id);
+    if (!this.isAvailable(host) || !isProbed || failures > 0) return false;
+    const { score, isMonitored } = this.#agents.replica(host, id);
+    return !this.runs(host, id) || (service.volumes.includes(id) && score === null && !isMonitored);
+  }
+
+  /** Returns the sum of the service's preference for the host, its promotion scores there, and the reach of clients. */
   attraction({ preference, volumes }: SiteService, host: ManagedHost): number {
     const preferred = preference?.node === host.name ? preference.score : 0;
-    return volumes.reduce((sum, each) => sum + (this.scoreOf(host, each) ?? 0), preferred);
+    return volumes.reduce(
+      (sum, each) => sum + (this.scoreOf(host, each) ?? 0),
+      preferred - (this.isAvoided(host) ? REACH_SCORE : 0),
+    );
   }
 
   /** Returns the services that must not share a node with this one. */

@@ -17,13 +17,17 @@ const UNREACHED_MS = 3000;
 export class PromotionsAreJustified implements ManagedChecker {
   readonly property = 'a promotion has the consent of the agent, and goes to the node that suits its own service';
   evaluations = 0;
+  /** Called when a promotion that has failed is repeated because clients cannot reach the other host. */
+  onBanYielded = (): void => {};
   readonly #cluster: ManagedCluster;
   readonly #facts: SiteFacts;
-  readonly #moved: InterruptionsAreJustified['moved'];
+  readonly #interruptions: InterruptionsAreJustified;
   /** When each volume's agent was last seen to allow the promotion, by `HOST VOLUME`. */
   readonly #allowedMs = new Map<string, number>();
   /** Since when each host has been flawless for each service with the same attraction, by `HOST SERVICE`. */
   readonly #flawless = new Map<string, { readonly sinceMs: number; readonly attraction: number }>();
+  /** When a separated service last had a claim to each host, by `HOST SERVICE`. */
+  readonly #contestedMs = new Map<string, number>();
   /** The host on which each service has run last. Its stickiness can outlast its stop. */
   readonly #lastHosts = new Map<SiteService, ManagedHost>();
   /** The instances that count as promoted, as `HOST VOLUME`. One that has crashed does so until it is recovered. */
@@ -33,10 +37,10 @@ export class PromotionsAreJustified implements ManagedChecker {
   /** The latest time during which clients could not reach each host. */
   readonly #unreached = new Map<ManagedHost, { readonly fromMs: number; untilMs: number }>();
 
-  constructor(cluster: ManagedCluster, facts: SiteFacts, { moved }: InterruptionsAreJustified) {
+  constructor(cluster: ManagedCluster, facts: SiteFacts, interruptions: InterruptionsAreJustified) {
     this.#cluster = cluster;
     this.#facts = facts;
-    this.#moved = moved;
+    this.#interruptions = interruptions;
   }
 
   /** Also call this just before a score changes. */
@@ -47,11 +51,27 @@ export class PromotionsAreJustified implements ManagedChecker {
       for (const host of facts.hosts) {
         for (const volume of service.volumes) this.#noteScore(host, volume);
         const [key, attraction] = [`${host.name} ${service.id}`, facts.attraction(service, host)];
+        if (facts.separatedFrom(service).some((other) => this.#mayClaim(other, host)))
+          this.#contestedMs.set(key, nowMs);
         if (!facts.isFlawless(service, host)) this.#flawless.delete(key);
         else if (this.#flawless.get(key)?.attraction !== attraction)
           this.#flawless.set(key, { sinceMs: nowMs, attraction });
       }
     }
+  }
+
+  /** False if the service cannot run on the host, or works on another one that suits it at least as well and that it will keep. */
+  #mayClaim(service: SiteService, host: ManagedHost): boolean {
+    const facts = this.#facts;
+    const home = facts.hostOf(service);
+    if (home === host || service.volumes.some((each) => this.#primaries.has(`${host.name} ${each}`))) return true;
+    if (facts.reach(service, host, 'most') === 0) return facts.isPreparing(service, host);
+    return (
+      !home ||
+      facts.working(service, home) < partsOf(service).length ||
+      facts.attraction(service, host) > facts.attraction(service, home) ||
+      this.#interruptions.mayLeave(service, home)
+    );
   }
 
   #noteScore(host: ManagedHost, volume: string): void {
@@ -90,8 +110,11 @@ export class PromotionsAreJustified implements ManagedChecker {
     const attempt = this.#attempts.get(`${host.name} ${volume}`);
     const { fromMs = 0, untilMs = -Infinity } = this.#unreached.get(other) ?? {};
     const isUnreached = untilMs >= this.#cluster.queue.nowMs - DISPATCH_MS;
-    if (isUnreached && (fromMs + UNREACHED_MS > (attempt?.endedMs ?? 0) || facts.instance(host, volume).failures === 1))
+    const isFirst = facts.instance(host, volume).failures === 1;
+    if (isUnreached && (fromMs + UNREACHED_MS > (attempt?.endedMs ?? 0) || isFirst)) {
+      this.onBanYielded();
       return true;
+    }
     const scoreOf = (each: string): number => facts.scoreOf(other, each) ?? 0;
     return volumes.some((each) => scoreOf(each) < (attempt?.highest.get(`${other.name} ${each}`) ?? -Infinity));
   }
@@ -115,15 +138,16 @@ export class PromotionsAreJustified implements ManagedChecker {
 
     const isSteady = ({ name }: ManagedHost): boolean =>
       (this.#flawless.get(`${name} ${service.id}`)?.sinceMs ?? Infinity) < knownMs;
-    // The node of a separated service need not be a choice, whether or not that service has arrived.
-    const choices =
-      facts.separatedFrom(service).length > 0 ? [] : facts.hosts.filter((to) => to !== host && isSteady(to));
-    const sound = choices.find((to) => !this.#hasNewFault(to, service, host, resource));
-    if (sound && facts.instance(host, resource).hasFailedPromotion)
+    const isUncontested = ({ name }: ManagedHost): boolean =>
+      (this.#contestedMs.get(`${name} ${service.id}`) ?? -Infinity) < knownMs;
+    const choices = facts.hosts.filter((to) => to !== host && isSteady(to) && isUncontested(to));
+    const { hasFailedPromotion } = facts.instance(host, resource);
+    const sound = hasFailedPromotion && choices.find((to) => !this.#hasNewFault(to, service, host, resource));
+    if (sound)
       throw violation(`where that has failed, although ${sound.name} can run ${service.id} and has no new fault`);
 
     const better = choices.find((to) => facts.attraction(service, to) > facts.attraction(service, host));
-    const isFree = this.#lastHosts.get(service) !== host && ![...this.#moved.values()].includes(service);
+    const isFree = this.#lastHosts.get(service) !== host && ![...this.#interruptions.moved.values()].includes(service);
     if (better && isFree && isSteady(host) && service.volumes.length === 1)
       throw violation(`although its scores and its service prefer ${better.name}`);
   }

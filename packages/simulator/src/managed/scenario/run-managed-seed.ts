@@ -174,7 +174,9 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
   const promises = scenario.testsPromises
     ? [new PromisedTakeovers(cluster, availability, random.stream('promises'))]
     : [];
-  const site = scenario.site && new SiteEvents(cluster, scenario.site, behavior, random.stream('scores'));
+  const site =
+    scenario.site &&
+    new SiteEvents(cluster, scenario.site, behavior, random.stream('scores'), (name) => coverage.count(name));
   const servers = scenario.database && new DatabaseServers(cluster, scenario.database);
   const checkers = [
     ...(servers ? [servers] : []),

@@ -1,6 +1,7 @@
 /**
  * Takes a site through one fault, repair or command after another. Most meet a cluster at rest, and the others meet the
- * moves and waits that the previous one has caused. A fault lasts until a later event repairs it.
+ * moves and waits that the previous one has caused. A fault lasts until a later event repairs it. A second round has
+ * the faults of the networks.
  */
 import type { ClusterCommand } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
@@ -21,6 +22,9 @@ const REST_LIMIT_MS = 180_000;
 /** Long enough for the first two retries. */
 const RETRIES_MS = 35_000;
 
+/** Returns its description. */
+type Event = (random: SeededRandom) => string;
+
 export class SiteEvents {
   /** In this order: the others judge an agent's result before the facts record it. */
   readonly checkers: readonly ManagedChecker[];
@@ -30,7 +34,13 @@ export class SiteEvents {
   readonly #facts: SiteFacts;
   readonly #interruptions: InterruptionsAreJustified;
 
-  constructor(cluster: ManagedCluster, site: Site, behavior: RandomBehavior, random: SeededRandom) {
+  constructor(
+    cluster: ManagedCluster,
+    site: Site,
+    behavior: RandomBehavior,
+    random: SeededRandom,
+    count: (name: string) => void,
+  ) {
     this.#cluster = cluster;
     this.#behavior = behavior;
     this.#agents = new SiteAgents(
@@ -41,23 +51,35 @@ export class SiteEvents {
     this.#facts = new SiteFacts(cluster, site, this.#agents);
     this.#interruptions = new InterruptionsAreJustified(cluster, this.#facts);
     const promotions = new PromotionsAreJustified(cluster, this.#facts, this.#interruptions);
-    this.#agents.onChange = () => {
+    this.#agents.onChange = (...score) => {
+      this.#interruptions.expectScore(...score);
+      promotions.onLook();
+    };
+    this.#facts.onAvoided = () => {
       this.#interruptions.expectChange();
       promotions.onLook();
     };
+    promotions.onBanYielded = () => count('failed promotions repeated for lost clients');
     const waits = new NoServiceWaitsIdly(cluster, this.#facts);
     this.checkers = [this.#interruptions, promotions, waits, this.#facts, this.#agents];
   }
 
   /** `inject` numbers and records each event, or skips it while a failing seed is minimized. */
-  perform(random: SeededRandom, inject: (event: (random: SeededRandom) => string) => void): void {
+  perform(random: SeededRandom, inject: (event: Event) => void): void {
     // Runs are long and mostly idle, and statuses would take most of their time.
     this.#cluster.looksPerStatus = 40;
     this.#awaitRest();
-    for (let count = 0; count < EVENT_COUNT; count++) {
+    const general = Array.from({ length: EVENT_COUNT }, () => (ofEvent: SeededRandom) => this.#strike(ofEvent));
+    this.#performRound(general, random, inject);
+    this.#performRound(this.#networkEvents(random), random, inject);
+    this.#cluster.rest();
+  }
+
+  #performRound(events: readonly Event[], random: SeededRandom, inject: (event: Event) => void): void {
+    for (const event of events) {
       inject((ofEvent) => {
         this.#interruptions.expectChange();
-        return this.#strike(ofEvent);
+        return event(ofEvent);
       });
       const [isHasty, pause] = [random.chance(0.2), random.unit()];
       if (isHasty) this.#run(300 + 4000 * pause);
@@ -70,7 +92,68 @@ export class SiteEvents {
       this.#cluster.say(`REPAIR: ${repair()}`);
     }
     this.#awaitRest();
-    this.#cluster.rest();
+  }
+
+  /** The loss of the clients often follows a failed promotion, whose ban must yield to it. */
+  #networkEvents(random: SeededRandom): readonly Event[] {
+    const facts = this.#facts;
+    const withVolumes = facts.site.filter(({ volumes }) => volumes.length > 0);
+    const service = random.pick(withVolumes.length > 0 ? withVolumes : facts.site);
+    const [volume] = service.volumes;
+    const activeOrAny = (ofEvent: SeededRandom): ManagedHost =>
+      (ofEvent.chance(0.8) && facts.hostOf(service)) || ofEvent.pick(facts.hosts);
+    const ofVolume: Event = (ofEvent) =>
+      ofEvent.chance(0.7)
+        ? this.#failMove(service, ofEvent)
+        : this.#waver(ofEvent.pick(facts.hosts), volume ?? '', ofEvent);
+    return [
+      (ofEvent) => this.#deafen(ofEvent),
+      ...(volume ? [ofVolume] : []),
+      (ofEvent) => this.#setReached(activeOrAny(ofEvent), false),
+      (ofEvent) => this.#strike(ofEvent),
+    ];
+  }
+
+  /**
+   * Lets a host receive nothing for a moment, which is no reason for any interruption. That holds only if all services run on the
+   * other hosts: a separated service yields to a failover as soon as a node is lost, without waiting for its fencing.
+   */
+  #deafen(random: SeededRandom): string {
+    const { hosts, queue, ring } = this.#cluster;
+    const facts = this.#facts;
+    const isIdle = (host: ManagedHost): boolean =>
+      !host.agents?.promoted.size && facts.site.every((service) => facts.hostOf(service) !== host);
+    if (!hosts.some(isIdle)) return 'no host is idle, so none becomes deaf';
+    const deaf = random.pick(hosts.filter(isIdle));
+    const durationMs = random.between(350, 700);
+    for (const { id } of hosts.filter((each) => each !== deaf)) {
+      ring.network.cut(id, deaf.id, 0);
+      queue.after(durationMs, () => ring.network.heal(id, deaf.id, 0));
+    }
+    return `${deaf.name} receives nothing for ${durationMs} ms`;
+  }
+
+  #setReached(host: ManagedHost, isReached: boolean): string {
+    if (isReached) this.#facts.unreached.delete(host);
+    else this.#facts.unreached.add(host);
+    const failure = isReached ? null : { reason: 'its service interface has no carrier', affectsClients: true };
+    host.manager?.take({ type: 'network-failure', failure });
+    return isReached ? `clients reach ${host.name} again` : `clients cannot reach ${host.name}`;
+  }
+
+  /** Moves the service to a host on which its promotion fails. In most cases the agent works again ten seconds later. */
+  #failMove(service: SiteService, random: SeededRandom): string {
+    const to = random.pick(this.#facts.hosts.filter((each) => each !== this.#facts.hostOf(service)));
+    const broken = { node: to.name, resource: random.pick(service.volumes), operation: 'promote' } as const;
+    const { brokenAgents } = this.#behavior;
+    brokenAgents.add(broken);
+    if (random.chance(0.7)) this.#cluster.queue.after(10_000, () => brokenAgents.delete(broken));
+    return `${this.#move(service, to)}, where ${broken.resource} cannot promote`;
+  }
+
+  #waver(host: ManagedHost, volume: string, random: SeededRandom): string {
+    this.#agents.waver(host, volume, random);
+    return `a monitor of ${volume} on ${host.name} changes its score twice`;
   }
 
   #strike(random: SeededRandom): string {
@@ -122,6 +205,7 @@ export class SiteEvents {
     return [
       ...hosts.filter(({ isPowered }) => !isPowered).map(boot),
       ...(standby.size > 0 ? [endStandby] : []),
+      ...[...this.#facts.unreached].map((host) => () => this.#setReached(host, true)),
       ...(brokenAgents.size > 0 ? [repairAgents] : []),
       ...(hasFailures ? [cleanUp] : []),
     ];

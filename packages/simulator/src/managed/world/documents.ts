@@ -198,9 +198,10 @@ function operationsOf(terms: DocumentTerms, resource: string): string {
 }
 
 function primitiveKeys(terms: DocumentTerms, resource: string): string {
-  const written = parametersOf(terms, resource);
+  const ip = terms.shape?.addresses?.[resource];
+  const written = { ...parametersOf(terms, resource), ...(ip && { ip }) };
   const parameters = Object.keys(written).length > 0 ? `, parameters: ${JSON.stringify(written)}` : '';
-  return `agent: "${agentOf(resource)}"${parameters}, operations: { ${operationsOf(terms, resource)} }`;
+  return `agent: "${agentOf(ip ? 'address' : resource)}"${parameters}, operations: { ${operationsOf(terms, resource)} }`;
 }
 
 function resourceLine(terms: DocumentTerms, resource: string): string {

@@ -23,6 +23,8 @@ export interface Shape {
   readonly constraints: readonly string[];
   /** The resources that the constraints may leave without a node even in a healthy cluster. */
   readonly mayStayDown: readonly string[];
+  /** The primitives that are floating addresses, each with its address. */
+  readonly addresses?: Readonly<Record<string, string>>;
 }
 
 /** The node attributes that conditions test. Agents set each to 0 or 1, and to 1 once the faults are repaired. */

@@ -13,6 +13,11 @@ const SCORES = [10_000, 10_000, 10_000, 10_000, 10_000, 1000, 1000, 5, -10, null
 const MOMENTS = ['start', 'first monitor', 'first monitor', 'synchronized'] as const;
 export const SYNCHRONIZATION_MS = 6000;
 
+/** `first`: the start or the first monitor of an instance sets it. `correction`: the same operation has just set another. */
+export type Occasion = 'first' | 'correction' | 'other';
+
+const MONITOR_TIMEOUT_MS = 20_000;
+
 interface Replica {
   /** The score that the agent has set. */
   score: number | null;
@@ -35,7 +40,7 @@ export class SiteAgents implements ManagedChecker {
   readonly property = 'the agents of volumes set promotion scores';
   evaluations = 0;
   /** Called just before a score changes. */
-  onChange = (): void => {};
+  onChange = (_host: ManagedHost, _volume: string, _occasion: Occasion): void => {};
   readonly #cluster: ManagedCluster;
   readonly #volumes: readonly string[];
   readonly #random: SeededRandom;
@@ -53,8 +58,22 @@ export class SiteAgents implements ManagedChecker {
   }
 
   /** Lets a running instance draw a new score. */
-  rescore(host: ManagedHost, volume: string, random = this.#random): void {
-    if (this.replica(host, volume).run) this.#write(host, volume, random.pick(SCORES));
+  rescore(host: ManagedHost, volume: string, random = this.#random, occasion: Occasion = 'other'): void {
+    if (this.replica(host, volume).run) this.#write(host, volume, random.pick(SCORES), occasion);
+  }
+
+  /** Lets a monitor of an instance with a usable score set another such score, and restore the present one before it ends. */
+  waver(host: ManagedHost, volume: string, random: SeededRandom): void {
+    const { run, score } = this.replica(host, volume);
+    const { manager } = host;
+    if (!run || score === null || score < 0) return;
+    const interim = random.pick([1, 50_000]);
+    this.#write(host, volume, interim, 'other', { resource: volume, timeoutMs: MONITOR_TIMEOUT_MS });
+    this.#cluster.queue.after(500 + 2000 * random.unit(), () => {
+      const now = this.replica(host, volume);
+      if (now.run === run && now.score === interim) this.#write(host, volume, score, 'correction');
+      if (host.manager === manager) manager?.take({ type: 'writer-ended', resource: volume });
+    });
   }
 
   onAgent(host: ManagedHost, { kind, resource }: OperationInFlight, ending: AgentEnding | null): void {
@@ -62,18 +81,18 @@ export class SiteAgents implements ManagedChecker {
     const replica: Replica = this.replica(host, resource);
     if (kind === 'stop') {
       replica.run = null;
-      this.#write(host, resource, null);
+      this.#write(host, resource, null, 'other');
     } else if (kind === 'start' && ending.exitCode === 0) {
       const run = { moment: this.#random.pick(MOMENTS) };
       Object.assign(replica, { run, isMonitored: false });
-      if (run.moment === 'start') this.rescore(host, resource);
+      if (run.moment === 'start') this.rescore(host, resource, this.#random, 'first');
       if (run.moment !== 'synchronized') return;
       this.#cluster.queue.after(SYNCHRONIZATION_MS * this.#random.unit(), () => {
         if (this.replica(host, resource).run === run) this.rescore(host, resource);
       });
     } else if (kind === 'monitor' && !replica.isMonitored) {
       replica.isMonitored = true;
-      if (replica.run?.moment === 'first monitor') this.rescore(host, resource);
+      if (replica.run?.moment === 'first monitor') this.rescore(host, resource, this.#random, 'first');
     }
   }
 
@@ -81,10 +100,16 @@ export class SiteAgents implements ManagedChecker {
     for (const volume of this.#volumes) this.#replicas.delete(`${name} ${volume}`);
   }
 
-  #write(host: ManagedHost, volume: string, score: number | null): void {
+  #write(
+    host: ManagedHost,
+    volume: string,
+    score: number | null,
+    occasion: Occasion,
+    by?: { resource: string; timeoutMs: number },
+  ): void {
     const replica: Replica = this.replica(host, volume);
     if (replica.score === score) return;
-    this.onChange();
+    this.onChange(host, volume, occasion);
     replica.score = score;
     this.#cluster.say(`the agent of ${volume} on ${host.name} sets its score to ${score ?? 'none'}`);
     const value = score === null ? null : String(score);
@@ -93,6 +118,7 @@ export class SiteAgents implements ManagedChecker {
       type: 'write-attributes',
       writeId: `${WRITE_PREFIX}${++this.evaluations}`,
       changes: [change],
+      ...(by && { by }),
     });
   }
 }

@@ -11,6 +11,7 @@ const MUST = 1_000_000;
 export interface SiteService {
   /** The ID of its primitive or group, which separations name. */
   readonly id: string;
+  /** The first one is a floating address. */
   readonly members: readonly string[];
   /** A primitive that is colocated with the members and starts after them. */
   readonly front: string | null;
@@ -100,5 +101,6 @@ function constraintsOf({ id, front, volumes, clone, preference, separateFrom, on
 /** Returns the resources and constraints of the site. The site's own checker says which of them must run. */
 export function shapeOf(site: Site): Shape {
   const resources = site.flatMap(resourcesOf);
-  return { resources, constraints: site.flatMap(constraintsOf), mayStayDown: resources.map(({ id }) => id) };
+  const addresses = Object.fromEntries(site.map(({ members }, index) => [members[0], `10.1.0.${201 + index}`]));
+  return { resources, addresses, constraints: site.flatMap(constraintsOf), mayStayDown: resources.map(({ id }) => id) };
 }
