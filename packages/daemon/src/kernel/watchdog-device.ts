@@ -5,7 +5,7 @@
  * with ioctl. If libc cannot be loaded, the timeout is read from sysfs and left unchanged.
  *
  * Linux also feeds the watchdog when its timeout is set and when it is closed without `V`. Some drivers feed it on
- * open.
+ * open, and when the pretimeout is set. See `watchdog/watchdog-api` and `driver-api/ipmi` in the kernel's documentation.
  */
 
 import { execFile } from 'node:child_process';
@@ -23,12 +23,18 @@ import { WatchdogKeeper } from './watchdog-keeper.ts';
 const WDIOC_GETSUPPORT = 0x80285700;
 const WDIOC_SETTIMEOUT = 0xc0045706;
 const WDIOC_GETTIMEOUT = 0x80045707;
+const WDIOC_SETPRETIMEOUT = 0xc0045708;
+const WDIOC_GETPRETIMEOUT = 0x80045709;
 const WDIOC_SETOPTIONS = 0x80045704;
 const WDIOS_DISABLECARD = 1;
 const WDIOS_ENABLECARD = 2;
 const SUPPORT_BYTES = 40;
 const IDENTITY_OFFSET = 8;
 const OPTION_MAGIC_CLOSE = 0x0100;
+/** The identity of `ipmi_watchdog`. It implements magic close, but reports no options and has no entry in /sys/class. */
+const IPMI_DRIVER = 'IPMI';
+const IPMI_ACTION_FILE = '/sys/module/ipmi_watchdog/parameters/action';
+const IPMI_FENCING_ACTIONS = ['reset', 'power_cycle', 'power_off'];
 const SECOND_MS = 1000;
 const MODPROBE_TIMEOUT_MS = 5000;
 /** The device is busy until the keeper that a disarm has just killed has exited. */
@@ -76,6 +82,8 @@ class KernelWatchdog implements WatchdogDevice {
   readonly #library: CLibrary | null;
   readonly #keeper: WatchdogKeeper | null;
   #fd: number | null = null;
+  #isInBmc = false;
+  #hasWriteFailed = false;
 
   constructor({ device, timeoutMs }: WatchdogSettings, library: CLibrary | null, runDirectory: string) {
     this.path = device;
@@ -84,7 +92,7 @@ class KernelWatchdog implements WatchdogDevice {
     this.#keeper = library && new WatchdogKeeper(library, device, runDirectory);
   }
 
-  open(mayFeed: () => boolean): Driver {
+  open(mayFeed: () => boolean, liftDeadline?: () => void): Driver {
     const { path } = this;
     const isModel = isLabModel(path);
     // A regular file at this path (left by a stray shell redirection, for example) would never reset the host.
@@ -95,10 +103,13 @@ class KernelWatchdog implements WatchdogDevice {
       this.#write(`${this.#seconds}\n`);
       return { timeoutMs: this.#seconds * SECOND_MS, driver: 'Nyx lab model' };
     }
-    // The previous process may have died halfway through disarming.
-    if (inherited !== null) this.#ioctl(WDIOC_SETOPTIONS, WDIOS_ENABLECARD);
     try {
-      return { driver: this.#identify(this.#fd), timeoutMs: this.#settleTimeout(mayFeed) };
+      const driver = this.#identify(this.#fd);
+      this.#isInBmc = driver === IPMI_DRIVER;
+      if (this.#isInBmc) liftDeadline?.();
+      // The previous process may have died halfway through disarming.
+      if (inherited !== null) this.#ioctl(WDIOC_SETOPTIONS, WDIOS_ENABLECARD);
+      return { driver, timeoutMs: this.#settleTimeout(mayFeed), isInBmc: this.#isInBmc };
     } catch (error) {
       if (inherited === null) this.disarm();
       throw error;
@@ -106,7 +117,12 @@ class KernelWatchdog implements WatchdogDevice {
   }
 
   feed(): void {
+    // A failed write may have included the settings. The BMC would then restart a timer that has no action.
+    if (this.#isInBmc && this.#hasWriteFailed)
+      this.#ioctl(WDIOC_SETTIMEOUT, this.#ioctl(WDIOC_GETTIMEOUT, 0) ?? this.#seconds);
+    this.#hasWriteFailed = true;
     this.#write('.');
+    this.#hasWriteFailed = false;
   }
 
   keepOpen(): boolean {
@@ -138,28 +154,65 @@ class KernelWatchdog implements WatchdogDevice {
     const support = Buffer.alloc(SUPPORT_BYTES);
     if (this.#library?.ioctl(fd, WDIOC_GETSUPPORT, support) !== 0)
       return sysfsAttribute(this.path, 'identity') ?? 'unknown';
-    if ((support.readUInt32LE() & OPTION_MAGIC_CLOSE) === 0) {
+    const identity = support.toString('latin1', IDENTITY_OFFSET).split('\0')[0] ?? '';
+    if (identity === IPMI_DRIVER) checkIpmiAction(this.path);
+    else if ((support.readUInt32LE() & OPTION_MAGIC_CLOSE) === 0) {
       throw new Error(
         t`the driver of ${this.path} stops the watchdog whenever the device is closed, so the host would not be reset if nyxd crashes`,
       );
     }
-    return support.toString('latin1', IDENTITY_OFFSET).split('\0')[0] ?? '';
+    return identity;
   }
 
-  /** Sets the timeout, which also feeds the device and so needs permission. Returns the timeout that the driver uses. */
+  /** How many seconds before the timeout the driver acts, usually with a kernel panic. `hpwdt` has 9 by default. */
+  #pretimeoutSeconds(): number {
+    return this.#ioctl(WDIOC_GETPRETIMEOUT, 0) ?? Number(sysfsAttribute(this.path, 'pretimeout'));
+  }
+
+  /**
+   * Clears the pretimeout and sets the timeout. Each can feed the device, and so needs its own permission. A pretimeout
+   * that remains is added to the timeout, so that a healthy host keeps the configured time. Returns the timeout that the
+   * driver uses.
+   */
   #settleTimeout(mayFeed: () => boolean): number {
+    if (this.#pretimeoutSeconds() > 0 && mayFeed()) this.#ioctl(WDIOC_SETPRETIMEOUT, 0);
+    const wanted = this.#seconds + this.#pretimeoutSeconds();
+    const maySet = mayFeed();
     // A driver with a fixed timeout rejects this call. The timeout can still be read.
-    if (mayFeed()) this.#ioctl(WDIOC_SETTIMEOUT, this.#seconds);
+    if (maySet) this.#ioctl(WDIOC_SETTIMEOUT, wanted);
     const seconds = this.#ioctl(WDIOC_GETTIMEOUT, 0) ?? Number(sysfsAttribute(this.path, 'timeout'));
-    if (seconds > 0) return seconds * SECOND_MS;
-    throw new Error(t`${this.path} does not report its timeout`);
+    if (!(seconds > 0)) throw new Error(t`${this.path} does not report its timeout`);
+    const pretimeout = this.#pretimeoutSeconds();
+    if (maySet && pretimeout > 0 && seconds - pretimeout < this.#seconds) {
+      throw new Error(
+        t`${this.path} has a pretimeout of ${pretimeout} s that cannot be cleared and could stop a healthy host; load its driver without a pretimeout`,
+      );
+    }
+    return seconds * SECOND_MS;
+  }
+}
+
+/** Throws unless the BMC stops the host when its timer expires. */
+function checkIpmiAction(path: string): void {
+  const action = textOf(IPMI_ACTION_FILE) ?? 'unknown';
+  if (IPMI_FENCING_ACTIONS.includes(action)) return;
+  throw new Error(
+    t`${path} would not reset the host, because its action is ${action}; load ipmi_watchdog with action=reset`,
+  );
+}
+
+function textOf(file: string): string | null {
+  try {
+    return readFileSync(file, 'utf8').trim();
+  } catch {
+    return null;
   }
 }
 
 function sysfsAttribute(path: string, attribute: string): string | null {
   try {
     const name = basename(realpathSync(path));
-    return readFileSync(`/sys/class/watchdog/${name === 'watchdog' ? 'watchdog0' : name}/${attribute}`, 'utf8').trim();
+    return textOf(`/sys/class/watchdog/${name === 'watchdog' ? 'watchdog0' : name}/${attribute}`);
   } catch {
     return null;
   }
@@ -191,7 +244,7 @@ function killTimer(library: CLibrary): WatchdogHost['withDeadline'] {
     try {
       // A timer that is set in the past fires only with the next interrupt.
       if (process.hrtime.bigint() >= atNs) process.kill(process.pid, 'SIGKILL');
-      return action();
+      return action(() => set(0n));
     } finally {
       set(0n);
     }

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { silentLog } from '@nyx/foundation';
 import * as fc from 'fast-check';
 import { afterAll, afterEach, beforeEach, expect, it, vi } from 'vitest';
+import type { GuardTerms } from '../contract.ts';
 import { resetWithinMs } from '../core/guard/guard-terms.ts';
 import type { WatchdogFacts } from '../core/guard/watchdog-core.ts';
 import { Watchdog, type WatchdogDevice } from './watchdog.ts';
@@ -37,6 +38,13 @@ class Host implements WatchdogDevice {
   stallsMs: number[] = [];
   isConfigured = true;
   canStop = true;
+  isInBmc = false;
+  /** Whether the host has a kernel timer and a keeper. */
+  hasDeadlines = false;
+  feedsUnderDeadline = 0;
+  failingWrites = 0;
+  writes = 0;
+  readonly published: (GuardTerms | null)[] = [];
   unhealthy: WatchdogFacts['unhealthy'] = [];
   readonly directory = mkdtempSync(join(scratch, 'host-'));
   readonly #countdownMs: number;
@@ -46,14 +54,26 @@ class Host implements WatchdogDevice {
     this.#countdownMs = countdownMs;
   }
 
-  open(mayFeed: () => boolean): { timeoutMs: number; driver: string } {
+  open(mayFeed: () => boolean): ReturnType<WatchdogDevice['open']> {
     this.#isOpen = true;
-    this.feed();
-    if (mayFeed()) this.feed();
-    return { timeoutMs: TERMS.watchdogTimeoutMs, driver: 'a model' };
+    if (!this.isInBmc) {
+      this.#restartCountdown();
+      if (mayFeed()) this.#restartCountdown();
+    }
+    return { timeoutMs: TERMS.watchdogTimeoutMs, driver: 'a model', isInBmc: this.isInBmc };
+  }
+
+  keepOpen(): boolean {
+    return this.hasDeadlines;
   }
 
   feed(): void {
+    this.writes++;
+    if (this.failingWrites-- > 0) throw new Error('EINVAL');
+    this.#restartCountdown();
+  }
+
+  #restartCountdown(): void {
     const stallMs = this.stallsMs.shift();
     if (stallMs !== undefined) {
       this.partitionedAtMs ??= Date.now();
@@ -70,7 +90,7 @@ class Host implements WatchdogDevice {
 
   kill(ring: Watchdog): void {
     ring.end(false);
-    if (this.#isOpen) this.feed();
+    if (this.#isOpen) this.#restartCountdown();
     this.#isOpen = false;
   }
 
@@ -87,16 +107,26 @@ class Host implements WatchdogDevice {
         answeredMs,
       };
     };
+    const withDeadline = <Result>(_: () => number, action: (lift: () => void) => Result): Result => {
+      const { writes } = this;
+      const result = action(() => {});
+      this.feedsUnderDeadline += this.writes - writes;
+      return result;
+    };
     const ring = new Watchdog({
       device: this.isConfigured ? this : null,
-      host: { prepare: () => Promise.resolve(), device: () => this, withDeadline: null },
+      host: {
+        prepare: () => Promise.resolve(),
+        device: () => this,
+        withDeadline: this.hasDeadlines ? withDeadline : null,
+      },
       store: new WatchdogStore({ self: 'one', runDirectory: this.directory, stateDirectory: this.directory }),
       detectionMs,
       hasBeenQuorate: true,
       clock: { nowMs: () => Date.now() },
       log: silentLog,
       facts,
-      publish() {},
+      publish: (guard) => this.published.push(guard),
       rememberQuorate() {},
     });
     ring.start();
@@ -182,6 +212,61 @@ function fateOf(host: Host): 'reset' | 'fed' | 'disarmed' {
   if (host.resetAtMs === Number.POSITIVE_INFINITY) return 'disarmed';
   return host.resetAtMs > Date.now() ? 'fed' : 'reset';
 }
+
+it.each([
+  ['configured', async (host: Host) => host.startRing()],
+  [
+    'ordered',
+    async (host: Host) => {
+      host.isConfigured = false;
+      const ring = host.startRing();
+      await ring.arm(SETTINGS);
+      return ring;
+    },
+  ],
+])('a failed write to a device that is %s is repeated, but only while feeding is permitted', async (_, start) => {
+  const host = new Host(TERMS.watchdogTimeoutMs);
+  const ring = await start(host);
+  host.failingWrites = 20;
+  expect(fateOf(host)).toBe('fed');
+  expect(host.published).toEqual(host.isConfigured ? [TERMS, null, TERMS] : []);
+
+  host.failingWrites = Number.POSITIVE_INFINITY;
+  vi.advanceTimersByTime(1000);
+  expect(ring.view()).toMatchObject({ state: 'unusable', reason: 'EINVAL' });
+  host.partitionedAtMs = Date.now() - 2 * TERMS.detectionMs;
+  Object.assign(host, { failingWrites: 0, writes: 0 });
+  expect([fateOf(host), host.writes]).toEqual(['reset', 0]);
+});
+
+it('a graceful shutdown disarms a device whose last write has failed', () => {
+  const host = Object.assign(new Host(TERMS.watchdogTimeoutMs), { failingWrites: Number.POSITIVE_INFINITY });
+  const ring = host.startRing();
+  vi.advanceTimersByTime(1000);
+  ring.end(true);
+  expect(fateOf(host)).toBe('disarmed');
+});
+
+it("a BMC's watchdog is neither published nor promised before a write has started it", async () => {
+  const failing = { isInBmc: true, failingWrites: Number.POSITIVE_INFINITY };
+  const host = Object.assign(new Host(TERMS.watchdogTimeoutMs), failing);
+  const ring = host.startRing();
+  await expect(ring.arm(SETTINGS)).rejects.toThrow('EINVAL');
+  expect([fateOf(host), host.published]).toEqual(['disarmed', []]);
+  host.failingWrites = 0;
+  expect([fateOf(host), host.published]).toEqual(['fed', [TERMS]]);
+});
+
+it.each([
+  { isInBmc: false, lastFeedWithinMs: 850 },
+  { isInBmc: true, lastFeedWithinMs: 40_700 },
+])('only a device outside the BMC has a deadline and the short bound: %o', async ({ isInBmc, lastFeedWithinMs }) => {
+  const host = Object.assign(new Host(TERMS.watchdogTimeoutMs), { isConfigured: false, hasDeadlines: true, isInBmc });
+  expect(await host.startRing().arm(SETTINGS)).toMatchObject({ lastFeedWithinMs });
+  expect(host.resetAtMs).toBe(Date.now() + TERMS.watchdogTimeoutMs);
+  expect(fateOf(host)).toBe('fed');
+  expect(host.feedsUnderDeadline).toBe(isInBmc ? 0 : host.writes);
+});
 
 it('an order and its detection time outlast a graceful exit of the ring', async () => {
   const { host, ring } = await ordered();

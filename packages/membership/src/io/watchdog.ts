@@ -12,6 +12,16 @@ import { lateFeedsMs } from '../core/guard/guard-terms.ts';
 import { FEED_GRACE_MS, WatchdogCore, type WatchdogEffects, type WatchdogFacts } from '../core/guard/watchdog-core.ts';
 import type { MeasuredDevice, StoredOrder, WatchdogStore } from './watchdog-store.ts';
 
+interface OpenedWatchdog {
+  readonly timeoutMs: number;
+  readonly driver: string;
+  /**
+   * True if the timer is in a BMC. It starts only with the first write. Each write waits for the BMC and cannot be
+   * interrupted, so no kernel timer limits a late feed.
+   */
+  readonly isInBmc?: boolean;
+}
+
 /** A watchdog device. Opening it arms it, and from then on it resets the host unless it is fed. */
 export interface WatchdogDevice {
   /** The device path, used in messages. */
@@ -19,9 +29,10 @@ export interface WatchdogDevice {
   /**
    * Arms the device and returns its timeout. Opening may feed it once. Any further step that feeds it is taken only
    * if `mayFeed` returns true just before. Throws if the device is missing or busy, or does not report its timeout.
+   * Calls `liftDeadline` before it first waits for a BMC.
    */
-  open(mayFeed: () => boolean): { readonly timeoutMs: number; readonly driver: string };
-  /** Feeds the device once, before it returns. Throws if the write fails. */
+  open(mayFeed: () => boolean, liftDeadline?: () => void): OpenedWatchdog;
+  /** Feeds the device once, before it returns. Throws if the write fails, and can then be called again. */
   feed(): void;
   /** Disarms and closes the device. Throws, and leaves it open, if the driver cannot be stopped. */
   disarm(): void;
@@ -34,8 +45,11 @@ export interface WatchdogHost {
   /** Makes the device available without opening it. Rejects if it is missing or could never be disarmed. */
   prepare(path: string): Promise<void>;
   device(settings: WatchdogSettings): WatchdogDevice;
-  /** Runs `action`, and has the kernel kill this process if `leftMs` passes first. `null` if the host cannot do that. */
-  readonly withDeadline: (<Result>(leftMs: () => number, action: () => Result) => Result) | null;
+  /**
+   * Runs `action`, and has the kernel kill this process if `leftMs` passes before the action returns or calls `lift`.
+   * `null` if the host cannot do that.
+   */
+  readonly withDeadline: (<Result>(leftMs: () => number, action: (lift: () => void) => Result) => Result) | null;
 }
 
 export interface WatchdogOwner {
@@ -72,6 +86,8 @@ export class Watchdog {
   #opened: MeasuredDevice | null = null;
   /** Whether the device stays open if this process dies, or `null` if that has not been tried. */
   #isKeptOpen: boolean | null = null;
+  #isInBmc = false;
+  #hasFeedFailed = false;
 
   constructor(owner: WatchdogOwner) {
     this.#owner = owner;
@@ -110,6 +126,8 @@ export class Watchdog {
     this.#setOrder(order);
     this.#device ??= host.device(order);
     this.#check();
+    // The first check has only opened a device that starts with a feed.
+    if (this.#opened && this.view().state === 'unusable') this.#check();
     const { state, reason } = this.view();
     if (!this.#opened || state !== 'fed') {
       if (!this.#opened && !previous) this.#device = this.#owner.device;
@@ -118,7 +136,8 @@ export class Watchdog {
     }
     const opened = this.#opened;
     const measuredResetMs = store.measuredResetMs(opened);
-    const latenessMs = this.#isKeptOpen && host.withDeadline ? FEED_GRACE_MS : lateFeedsMs(opened.timeoutMs);
+    const isPunctual = this.#isKeptOpen && host.withDeadline && !this.#isInBmc;
+    const latenessMs = isPunctual ? FEED_GRACE_MS : lateFeedsMs(opened.timeoutMs);
     return {
       driver: opened.driver,
       timeoutMs: opened.timeoutMs,
@@ -196,27 +215,44 @@ export class Watchdog {
     this.#perform(this.#core.step({ type: 'check', facts: this.#owner.facts(), nowMs: clock.nowMs() }));
   }
 
-  /** Runs an action that feeds the device. Under an order, a stalled process dies instead of feeding late. */
-  #inTime<Result>(feed: () => Result): Result {
+  /**
+   * Runs an action that feeds the device. Under an order, a stalled process dies instead of feeding late. A BMC has the
+   * long bound instead, so a slow reply must not end the process.
+   */
+  #inTime<Result>(feed: (liftDeadline?: () => void) => Result): Result {
     const { host, facts } = this.#owner;
     const order = this.#order;
-    if (!order || !host?.withDeadline) return feed();
+    if (!order || !host?.withDeadline || this.#isInBmc) return feed();
     return host.withDeadline(() => order.detectionMs + FEED_GRACE_MS - (facts().peerAnsweredMs ?? 0), feed);
   }
 
   #open(device: WatchdogDevice): void {
     const { clock, log, facts } = this.#owner;
     const mayFeed = (): boolean => this.#core.mayFeed(facts(), clock.nowMs());
-    const { timeoutMs, driver } = this.#inTime(() => device.open(mayFeed));
+    const { timeoutMs, driver, isInBmc = false } = this.#inTime((lift) => device.open(mayFeed, lift));
+    this.#isInBmc = isInBmc;
     this.#opened = { path: device.path, driver, timeoutMs };
     this.#keepOpen(device);
     log.log('info', 'the watchdog is armed', { device: device.path, driver, timeoutMs });
-    this.#perform(this.#core.step({ type: 'opened', timeoutMs, nowMs: clock.nowMs() }));
+    this.#perform(this.#core.step({ type: 'opened', timeoutMs, nowMs: clock.nowMs(), startsWithFeed: isInBmc }));
   }
 
   #feed(device: WatchdogDevice): void {
-    this.#inTime(() => device.feed());
-    this.#keepOpen(device);
+    const { log } = this.#owner;
+    try {
+      this.#inTime(() => device.feed());
+      this.#keepOpen(device);
+    } catch (error) {
+      const fields = { device: device.path, reason: errorMessage(error) };
+      if (!this.#hasFeedFailed)
+        log.log('error', 'cannot feed the watchdog, which may reset this host unless a retry succeeds', fields);
+      this.#hasFeedFailed = true;
+      this.#perform(this.#core.step({ type: 'feed-failed', reason: fields.reason }));
+      return;
+    }
+    if (this.#hasFeedFailed) log.log('warn', 'resumed feeding the watchdog', { device: device.path });
+    this.#hasFeedFailed = false;
+    this.#perform(this.#core.step({ type: 'fed' }));
   }
 
   /** Repeated with every feed, because the process that keeps the device open may have been killed. */
@@ -245,6 +281,8 @@ export class Watchdog {
     log.log('info', 'the watchdog is disarmed', { device: device.path });
     this.#opened = null;
     this.#isKeptOpen = null;
+    this.#isInBmc = false;
+    this.#hasFeedFailed = false;
     this.#device = this.#owner.device;
   }
 

@@ -24,6 +24,8 @@ const FEED_MS_MAX = 1000;
  * before a restarted process has opened it. A quorum or a peer that returns late must still prevent the reset.
  */
 const STARVED_CHECK_MS = 50;
+/** The time from a failed write to the next check. */
+const RETRY_MS = 100;
 /**
  * The watchdog treats the ring as unhealthy if forming a new ring takes longer than this multiple of `detectionMs`, or
  * than `FORMING_MS_MIN` if that is longer.
@@ -64,8 +66,14 @@ export interface WatchdogFacts {
 }
 
 export type WatchdogInput =
-  | { readonly type: 'opened'; readonly timeoutMs: number; readonly nowMs: number }
+  /** If `startsWithFeed` is true, the device counts as armed only after the next `fed`. */
+  | { readonly type: 'opened'; readonly timeoutMs: number; readonly nowMs: number; readonly startsWithFeed?: boolean }
+  /** The device could not be opened. */
   | { readonly type: 'unusable'; readonly reason: string; readonly nowMs: number }
+  /** A write has failed. The device stays open and may be counting down, so the next check that permits a feed repeats it. */
+  | { readonly type: 'feed-failed'; readonly reason: string }
+  /** A write has succeeded. It matters only after `feed-failed` or `startsWithFeed`. */
+  | { readonly type: 'fed' }
   | { readonly type: 'check'; readonly facts: WatchdogFacts; readonly nowMs: number }
   /** The node became quorate. This is a separate input because quorum can be gained and lost between two checks. */
   | { readonly type: 'quorate' }
@@ -111,6 +119,9 @@ export class WatchdogCore {
   #hasBeenQuorate: boolean;
   #operationalAtMs: number | null = null;
   #fedAtMs = 0;
+  #previouslyFedAtMs = 0;
+  /** Why the open device may not be counting down. A BMC that restarts, for example, fails writes and forgets its timer. */
+  #doubt: string | null = null;
   #starvedFor: string | null = null;
   #unusableFor: string | null = null;
 
@@ -132,7 +143,13 @@ export class WatchdogCore {
         this.#operationalAtMs = input.nowMs;
         this.#fedAtMs = input.nowMs;
         this.#unusableFor = null;
-        return { ...NOTHING, ...(this.#isConfigured && { guard: this.#terms(input.timeoutMs) }), againMs: 0 };
+        this.#doubt = input.startsWithFeed ? t`the watchdog device has not been fed yet` : null;
+        return { ...NOTHING, ...(this.#doubt === null && this.#publication()), againMs: 0 };
+      case 'feed-failed':
+        this.#fedAtMs = this.#previouslyFedAtMs;
+        return { ...NOTHING, ...this.#setDoubt(input.reason), againMs: RETRY_MS };
+      case 'fed':
+        return { ...NOTHING, ...this.#setDoubt(null), againMs: this.#feedIntervalMs() };
       case 'unusable': {
         const wasArmed = this.#timeoutMs !== null;
         this.#timeoutMs = null;
@@ -161,11 +178,11 @@ export class WatchdogCore {
       const reason = this.#unusableFor ?? this.#starvedFor ?? t`the watchdog device has not been opened yet`;
       return { state: isWaiting ? 'starved' : 'unusable', timeoutMs: null, reason, fedMsAgo: null };
     }
-    const state = this.#starvedFor === null ? 'fed' : 'starved';
+    const whenPermitted = this.#doubt === null ? 'fed' : 'unusable';
     return {
-      state,
+      state: this.#starvedFor === null ? whenPermitted : 'starved',
       timeoutMs: this.#timeoutMs,
-      reason: this.#starvedFor ?? '',
+      reason: this.#starvedFor ?? this.#doubt ?? '',
       fedMsAgo: Math.round(nowMs - this.#fedAtMs),
     };
   }
@@ -199,8 +216,21 @@ export class WatchdogCore {
     return { ...NOTHING, hasFailedToReset: true, againMs: 0 };
   }
 
-  #terms(watchdogTimeoutMs: number): GuardTerms {
-    return { watchdogTimeoutMs, detectionMs: this.#detectionMs };
+  /** The peers may rely on the device only while it is known to count down. */
+  #publication(): Pick<WatchdogEffects, 'guard'> {
+    if (!this.#isConfigured || this.#timeoutMs === null) return {};
+    const terms = { watchdogTimeoutMs: this.#timeoutMs, detectionMs: this.#detectionMs };
+    return { guard: this.#doubt === null ? terms : null };
+  }
+
+  #setDoubt(doubt: string | null): Pick<WatchdogEffects, 'guard'> {
+    const isChanged = (doubt === null) !== (this.#doubt === null);
+    this.#doubt = doubt;
+    return isChanged ? this.#publication() : {};
+  }
+
+  #feedIntervalMs(): number {
+    return Math.min(this.#order ? ORDERED_FEED_MS : FEED_MS_MAX, (this.#timeoutMs ?? 0) / FEEDS_PER_TIMEOUT);
   }
 
   #check(facts: WatchdogFacts, nowMs: number): WatchdogEffects {
@@ -219,9 +249,9 @@ export class WatchdogCore {
     const reports = { rememberQuorate, ...starvedReason };
     if (reason !== null) return { ...reports, device: 'nothing', againMs: STARVED_CHECK_MS };
     if (this.#timeoutMs === null) return { ...reports, device: 'open', againMs: null };
+    this.#previouslyFedAtMs = this.#fedAtMs;
     this.#fedAtMs = nowMs;
-    const againMs = Math.min(this.#order ? ORDERED_FEED_MS : FEED_MS_MAX, this.#timeoutMs / FEEDS_PER_TIMEOUT);
-    return { ...reports, device: 'feed', againMs };
+    return { ...reports, device: 'feed', againMs: this.#feedIntervalMs() };
   }
 
   #reasonToStarve(facts: WatchdogFacts, nowMs: number): string | null {
