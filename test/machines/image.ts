@@ -157,6 +157,13 @@ const kernelVersion = (kernel: string): string => {
   return version;
 };
 
+/** Returns the directory of the unpacked kernel package and the kernel's file. Downloads the package if it is missing. */
+export function ensureKernel(): { readonly directory: string; readonly image: string } {
+  const directory = join(CACHE, 'kernel');
+  once(directory, SUITE, () => fetchKernel(directory));
+  return { directory, image: join(directory, 'boot', `vmlinuz-${kernelVersion(directory)}`) };
+}
+
 /** Returns the files of the named kernel modules and their dependencies, in load order. */
 function moduleOrder(modules: string, names: readonly string[]): string[] {
   const needs = new Map<string, string[]>();
@@ -178,16 +185,17 @@ function moduleOrder(modules: string, names: readonly string[]): string[] {
   return order;
 }
 
-function buildInitialRamDisk(target: string, kernel: string): void {
+/** Builds an initial RAM disk with BusyBox, the script `init`, and the modules that `/modules/order` lists for it. */
+export function buildInitialRamDisk(target: string, kernel: string, names: readonly string[], init: string): void {
   const directory = join(CACHE, 'initial');
   rmSync(directory, { recursive: true, force: true });
   for (const name of ['modules', 'proc', 'sys', 'dev', 'root']) mkdirSync(join(directory, name), { recursive: true });
   const modules = join(kernel, 'lib', 'modules', kernelVersion(kernel));
-  const order = moduleOrder(modules, BOOT_MODULES);
+  const order = moduleOrder(modules, names);
   for (const file of order) cpSync(join(modules, file), join(directory, 'modules', basename(file)));
   writeFileSync(join(directory, 'modules', 'order'), `${order.map((file) => basename(file)).join('\n')}\n`);
   cpSync(run('sh', ['-c', 'command -v busybox']).trim(), join(directory, 'busybox'));
-  writeFileSync(join(directory, 'init'), INIT);
+  writeFileSync(join(directory, 'init'), init);
   chmodSync(join(directory, 'init'), 0o755);
   run('sh', ['-c', `find . | cpio -o -H newc --quiet | gzip -1 > '${target}'`], directory);
 }
@@ -238,15 +246,13 @@ export function buildImage(): Image {
   const root = join(CACHE, 'root');
   once(root, PACKAGES.join(' '), () => buildRoot(root));
   configureRoot(root, readFileSync(`${sshKey}.pub`, 'utf8'));
-  const kernel = join(CACHE, 'kernel');
+  const { directory: kernel, image } = ensureKernel();
   const initialRamDisk = join(CACHE, 'initial.gz');
   const disk = join(CACHE, 'root.ext4');
   const ownText = readFileSync(fileURLToPath(import.meta.url), 'utf8');
-  once(kernel, SUITE, () => fetchKernel(kernel));
-  once(initialRamDisk, `${INIT}${BOOT_MODULES}`, () => buildInitialRamDisk(initialRamDisk, kernel));
+  once(initialRamDisk, `${INIT}${BOOT_MODULES}`, () => buildInitialRamDisk(initialRamDisk, kernel, BOOT_MODULES, INIT));
   once(disk, ownText, () => buildDisk(disk, root, kernel));
-  const vmlinuz = join(kernel, 'boot', `vmlinuz-${kernelVersion(kernel)}`);
-  return { disk, kernel: vmlinuz, initialRamDisk, sshKey };
+  return { disk, kernel: image, initialRamDisk, sshKey };
 }
 
 /** Builds a disk image that contains the Debian package of the current source tree, and returns its path. */

@@ -108,6 +108,7 @@ const FEATURES: readonly Check[] = [
       ...step('device', 30, 'CI= pnpm e2e watchdog'),
       packages: ['qemu-system-x86', 'qemu-utils', 'debootstrap', 'cpio', 'busybox-static'],
     },
+    { ...step('drivers', 10, 'pnpm e2e watchdog-drivers'), packages: ['qemu-system-x86', 'cpio', 'busybox-static'] },
   ]),
   check('libvirt', 'fence agents or live migration', [
     { ...step('fencing', 5, 'pnpm e2e hypervisor'), packages: LIBVIRT },

@@ -62,6 +62,7 @@ export const SCRIPTS: Readonly<Record<string, Script>> = {
       hypervisor: program('Fencing through libvirt', 'test/machines/hypervisor.ts'),
       migration: program('Live migration of a virtual machine', 'test/machines/live-migration.ts'),
       watchdog: program('A hardware watchdog with its kernel driver', 'test/machines/watchdog-device.ts'),
+      'watchdog-drivers': program('The watchdog code with each emulated driver', 'test/machines/watchdog-drivers.ts'),
       chaos: program('Random faults in containers', 'test/chaos/chaos.ts'),
       containers: program('The commands of the guide to containers', 'test/chaos/exercise.ts'),
       adoption: vitest(
