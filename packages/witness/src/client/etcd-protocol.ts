@@ -42,6 +42,10 @@ export function etcdProtocol(connections: StoreConnections, credentials: string 
   };
   const call = async (route: string, value: object, deadline: AbortSignal) => {
     if (name === undefined) return resultOf(await post(route, value, null, deadline));
+    // A reinstalled etcd never answers a request with a token from its former life, because it waits for that token's log index.
+    deadline.addEventListener('abort', () => {
+      token = null;
+    });
     const response = token === null ? null : await post(route, value, token, deadline);
     // A token expires, and is void after a restart of etcd or a change of its users.
     if (response?.status === 200) return resultOf(response);
@@ -59,7 +63,7 @@ export function etcdProtocol(connections: StoreConnections, credentials: string 
     async swap(key, version, text, deadline) {
       const compare = [{ key: etcdKey(key), target: 'MOD', result: 'EQUAL', mod_revision: version ?? '0' }];
       const success = [{ request_put: { key: etcdKey(key), value: base64(text) } }];
-      return (await call('kv/txn', { compare, success }, deadline)).succeeded === true;
+      return (await call('kv/txn', { compare, success }, deadline)).succeeded === true ? 'stored' : 'refused';
     },
   };
 }

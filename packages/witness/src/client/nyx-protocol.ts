@@ -21,7 +21,7 @@ export function nyxProtocol(connections: StoreConnections, token: string | null)
       const headers = { authorization, ...preconditionFor(version) };
       const { status } = await connections.send({ method: 'PUT', path: pathOf(key), headers, body }, deadline);
       if (status !== 204 && status !== 412) throw statusError(status);
-      return status === 204;
+      return status === 204 ? 'stored' : 'refused';
     },
   };
 }

@@ -1,7 +1,7 @@
 /** Records as objects in an S3 bucket, written with conditional `PutObject` requests. The version is the ETag. */
 import { NyxError, t } from '@nyx/foundation';
 import aws4 from 'aws4';
-import { credentialPair, preconditionFor, statusError } from './protocol-parts.ts';
+import { credentialPair, preconditionFor, statusError, throttledError } from './protocol-parts.ts';
 import type { StoreLocation, StoreProtocol } from './store.ts';
 import type { StoreConnections, StoreResponse } from './store-connections.ts';
 
@@ -25,6 +25,7 @@ function errorOf(response: StoreResponse): NyxError {
     case 'NotImplemented':
       return new NyxError('NYX_WITNESS_UNSAFE', t`the witness does not support conditional writes`);
     default:
+      if (response.status === 429 || code === 'SlowDown') return throttledError(code ?? `HTTP ${response.status}`);
       return statusError(code?.endsWith('QuotaExceeded') ? 507 : response.status, code);
   }
 }
@@ -42,18 +43,21 @@ export function s3Protocol(
     return connections.send({ ...request, headers: { ...signed.headers } }, deadline);
   };
   return {
+    forms: ['standard', 'unquoted'],
     async read(key, deadline) {
       const response = await send('GET', key, deadline);
       if (response.status === 200 && response.etag) return { text: response.body, version: response.etag };
       if (codeOf(response) === 'NoSuchKey') return null;
       throw errorOf(response);
     },
-    async swap(key, version, text, deadline) {
-      const headers = { 'Content-Type': 'application/json', ...preconditionFor(version) };
+    async swap(key, version, text, deadline, form) {
+      const etag = form === 'unquoted' ? (version?.replaceAll('"', '') ?? null) : version;
+      const headers = { 'Content-Type': 'application/json', ...preconditionFor(etag) };
       const response = await send('PUT', key, deadline, headers, text);
-      if (response.status === 200 && response.etag) return true;
+      if (response.status === 200 && response.etag) return 'stored';
       const code = codeOf(response);
-      if (response.status === 412 || code === 'NoSuchKey' || code === 'ConditionalRequestConflict') return false;
+      if (response.status === 412 || code === 'NoSuchKey') return 'refused';
+      if (code === 'ConditionalRequestConflict') return 'contended';
       throw errorOf(response);
     },
     async discard(key, deadline) {

@@ -57,7 +57,7 @@ export class StoreConnections {
     const first = this.#exchange(message, signal);
     first.catch(stale.resolve);
     const second = stale.promise.then(() => {
-      for (const socket of this.#idleSockets()) socket.destroy();
+      this.closeIdle();
       return this.#exchange(message, signal);
     });
     try {
@@ -66,6 +66,10 @@ export class StoreConnections {
       clearTimeout(timer);
       answered.abort();
     }
+  }
+
+  closeIdle(): void {
+    for (const socket of this.#idleSockets()) socket.destroy();
   }
 
   close(): void {

@@ -7,7 +7,7 @@ import type { WitnessHealth, WitnessMessage } from '../../replicated/messages/wi
 import type { Replica } from '../../replicated/replica.ts';
 import type { NodeRecord } from '../../replicated/state/cluster-state.ts';
 import { type Phrase, phrase } from '../../reporting/phrases.ts';
-import type { Steps } from './procedure.ts';
+import { pause, type Steps } from './procedure.ts';
 import { type Reading, readRecord, recordKey, recordText } from './record.ts';
 
 export interface MemberParts {
@@ -34,7 +34,14 @@ export interface Member extends MemberParts {
   defeat: Phrase | null;
   /** When this node began to wait for its peer's watchdog. It outlasts epochs, which a flapping link keeps ending. */
   waitingSinceMs: number | null;
+  /** While this node lets its peer try first: the cluster time at which its own turn begins. */
+  turnAtMs?: number | undefined;
+  /** When the last write to this node's test record ended. */
+  testedAtMs?: number;
 }
+
+/** Some hosted S3 stores allow one write a second to a key. Only the checks keep this distance, never a win. */
+const S3_TEST_DISTANCE_MS = 1100;
 
 export const uniqueId = ({ self, startId, nextId }: Member): string => `${self.name}-${startId}-${nextId()}`;
 
@@ -65,7 +72,7 @@ const failureOf = ({ reason, remedy }: Extract<WitnessAnswer, { kind: 'failed' }
 });
 
 /** Records a failed request in the node's health. Returns whether it failed. */
-export function hasFailed(member: Member, location: WitnessLocation, answer: WitnessAnswer): boolean {
+function hasFailed(member: Member, location: WitnessLocation, answer: WitnessAnswer): boolean {
   if (answer.kind === 'failed') member.health = { location, ...failureOf(answer) };
   return answer.kind === 'failed';
 }
@@ -105,17 +112,20 @@ export const reportRepair = (member: Member, { version }: Reading): void =>
   sendStep(member, { kind: 'foreign-write', how: version === null ? 'deleted' : 'overwritten' });
 
 /** The key of this node's test record. */
-export const testKey = ({ replica, self }: Member): string => `${recordKey(replica.state)}-test-${self.name}`;
+const testKey = ({ replica, self }: Member): string => `${recordKey(replica.state)}-test-${self.name}`;
 
 /** Reads and swaps the test record in the time that a win has for both. Returns the problem, or `null`. */
 function* testWin(member: Member, location: WitnessLocation): Steps<Failure | null> {
-  const { timeoutMs } = location;
+  const { timeoutMs, backend } = location;
+  const restMs = (member.testedAtMs ?? Number.NEGATIVE_INFINITY) + S3_TEST_DISTANCE_MS - member.step().nowMs;
+  if (backend === 's3' && restMs > 0) yield pause(restMs);
   const deadlineMs = member.step().nowMs + timeoutMs;
   const key = testKey(member);
   let answer = yield { kind: 'read', location, key };
   if (answer.kind === 'record') {
     const write = { version: answer.stored?.version ?? null, text: JSON.stringify({ test: uniqueId(member) }) };
     answer = yield { kind: 'swap', location, key, ...write, ms: deadlineMs - member.step().nowMs };
+    member.testedAtMs = member.step().nowMs;
   }
   if (answer.kind === 'done') return null;
   return answer.kind === 'failed' ? failureOf(answer) : { problem: phrase('witness-slow', { timeoutMs }) };
@@ -129,6 +139,13 @@ export function* couldWin(member: Member, location: WitnessLocation): Steps<bool
   const failure = (yield* testWin(member, location)) && (yield* testWin(member, location));
   if (failure) member.health = { location, ...failure };
   return !failure;
+}
+
+/** Returns whether the store still passes the compare-and-swap test, and records the reason if not. */
+export function* passesProof(member: Member, location: WitnessLocation): Steps<boolean> {
+  const answer = yield { kind: 'prove', location, key: testKey(member) };
+  member.testedAtMs = member.step().nowMs;
+  return !hasFailed(member, location, answer);
 }
 
 /** The time that is left until the next check, after one that began at `beganMs`. */

@@ -8,14 +8,13 @@ import { phrase } from '../../reporting/phrases.ts';
 import {
   busiestNode,
   couldWin,
-  hasFailed,
   type Member,
+  passesProof,
   peerOf,
   read,
   reportRepair,
   sendStep,
   swap,
-  testKey,
   uniqueId,
   untilNextCheckMs,
 } from './member.ts';
@@ -68,14 +67,13 @@ export function* checkWitness(member: Member, repair: Repair): Steps {
     if (!location) continue;
     const beganMs = member.step().nowMs;
     const needsProof = count % CHECKS_PER_PROOF === 0 || !isSame(member.health, { location, problem: null });
-    const proof = { kind: 'prove', location, key: testKey(member) } as const;
     const reading = (yield* couldWin(member, location)) ? yield* checkRecord(member, location, repair) : null;
     const generation = knownGeneration(member);
     if (!reading) member.namedIn = undefined;
     differences = differsFromPeer(member, reading) ? differences + 1 : 0;
     const differs = differences >= CHECKS_TO_DIFFER;
     if (differs) member.health = { location, problem: phrase('record-differs', { peer: peerOf(member)?.name ?? '' }) };
-    const works = reading !== null && !differs && !(needsProof && hasFailed(member, location, yield proof));
+    const works = reading !== null && !differs && (!needsProof || (yield* passesProof(member, location)));
     if (works && needsProof) member.health = { location, problem: null };
     // A long interval saves requests, but must not delay the return to a witness that has recovered.
     const restMs = works ? untilNextCheckMs(member, beganMs) : HOLD_OFF_MS;
