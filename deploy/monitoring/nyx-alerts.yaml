@@ -97,7 +97,10 @@ groups:
           description: "The nodes communicate only over their other links. On any node, run: nyxctl links"
 
       - alert: NyxCertificateEndsSoon
-        expr: nyx_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+        # A short-lived certificate is renewed when a third of its lifetime is left.
+        expr: |
+          nyx_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+          unless nyx_certificate_expiry_timestamp_seconds - time() > nyx_certificate_lifetime_seconds / 4
         for: 1h
         labels: { severity: warning }
         annotations:

@@ -88,6 +88,7 @@ export const localApi = (
     ...systemPorts,
     certificate: async () => ({
       fingerprint: FINGERPRINT,
+      startsAt: '2026-01-01T00:00:00.000Z',
       expiresAt: '2027-01-01T00:00:00.000Z',
       authority: null,
       node: null,

@@ -93,6 +93,9 @@ describe.skipIf(!hasPromtool)(`the alert rules${NEEDS_PROMTOOL}`, () => {
     const name = 'nyx_certificate_expiry_timestamp_seconds';
     expectAlerts(withSeries(series, name, String(10 * 86_400)), ['NyxCertificateEndsSoon']);
     expectAlerts(withSeries(series, name, String(30 * 86_400)), []);
+    const shortLived = withSeries(series, 'nyx_certificate_lifetime_seconds', String(6 * 86_400));
+    expectAlerts(withSeries(shortLived, name, String(2 * 86_400)), []);
+    expectAlerts(withSeries(shortLived, name, String(86_400)), ['NyxCertificateEndsSoon']);
   });
 
   it('fire for a node that stops responding, but not for other scrape targets', () => {

@@ -265,6 +265,7 @@ export const CertificateView = Type.Object(
           'in hexadecimal with colons. Null without a certificate.',
       }),
     ),
+    startsAt: Nullable(Type.String({ format: 'date-time', description: "When this node's certificate became valid." })),
     expiresAt: Nullable(Type.String({ format: 'date-time', description: "When this node's certificate expires." })),
     authority: Nullable(Type.String({ description: "The cluster's CA certificate as PEM." })),
     node: Nullable(

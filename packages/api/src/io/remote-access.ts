@@ -116,6 +116,7 @@ export class RemoteAccess {
   get certificate(): CertificateView {
     const view = this.#certificate?.view ?? {
       fingerprint: null,
+      startsAt: null,
       expiresAt: null,
       authority: null,
       node: null,

@@ -46,12 +46,13 @@ export const rootRoutes: RoutePlugin = async (app, { service, certificate, volum
     },
     async (_request, reply) => {
       reply.type('text/plain; version=0.0.4; charset=utf-8').serializer((text: unknown) => String(text));
-      const [{ expiresAt }, replicated] = await Promise.all([certificate(), recentVolumes()]);
+      const [{ startsAt, expiresAt }, replicated] = await Promise.all([certificate(), recentVolumes()]);
       return formatMetrics({
         status: service.status(),
         monitoring: service.monitoring(),
         volumes: replicated,
         counts,
+        certificateStarts: startsAt,
         certificateExpires: expiresAt,
         states,
       });

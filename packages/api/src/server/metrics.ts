@@ -285,6 +285,7 @@ export interface MetricsInput {
   readonly volumes: readonly ReplicatedVolume[];
   readonly counts: EventCounts;
   /** The expiry time of the TLS listener's certificate, as ISO 8601; null without a certificate. */
+  readonly certificateStarts: string | null;
   readonly certificateExpires: string | null;
   /** All possible node states and resource states. */
   readonly states: { readonly node: readonly string[]; readonly resource: readonly string[] };
@@ -292,7 +293,7 @@ export interface MetricsInput {
 
 /** Formats all metrics, in a fixed order. */
 export function formatMetrics(input: MetricsInput): string {
-  const { status, monitoring, volumes, counts, certificateExpires, states } = input;
+  const { status, monitoring, volumes, counts, certificateStarts, certificateExpires, states } = input;
   const events = counts.entries().map(([kind, count]): Sample => [{ kind }, count]);
   const expiresMs = certificateExpires === null ? Number.NaN : Date.parse(certificateExpires);
   return `${[
@@ -307,6 +308,11 @@ export function formatMetrics(input: MetricsInput): string {
       'nyx_certificate_expiry_timestamp_seconds',
       'When the certificate of this node expires, in Unix time; NaN without one.',
       expiresMs / 1000,
+    ),
+    gauge(
+      'nyx_certificate_lifetime_seconds',
+      'The whole validity period of the certificate of this node; NaN without one.',
+      (expiresMs - Date.parse(certificateStarts ?? '')) / 1000,
     ),
     family('nyx_events_total', 'counter', 'Event log entries seen since this manager started.', events),
     ...haClusterMetrics(status, monitoring),

@@ -97,12 +97,13 @@ export class NodeCertificates {
       // Browsers do not get the CA certificate. They have no use for it, and a browser that disagrees with its name
       // constraints would show an error that the user cannot override.
       const presented = this.#site ?? { keyPem, certificatePem: `${leaf}` };
-      const { fingerprint256, validToDate } = new X509Certificate(presented.certificatePem);
+      const { fingerprint256, validFromDate, validToDate } = new X509Certificate(presented.certificatePem);
       return {
         tls: { cluster: { keyPem, certificatePem: `${leaf}${authority}` }, default: presented },
         view: {
           fingerprint: authority.fingerprint256,
           authority: `${authority}`,
+          startsAt: validFromDate.toISOString(),
           expiresAt: validToDate.toISOString(),
           node: { issuer: this.#site === null ? 'cluster' : 'site', fingerprint: fingerprint256 },
           names: [...names],
