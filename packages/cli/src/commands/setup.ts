@@ -15,24 +15,15 @@ import { startOwnNode } from '../host/node-service.ts';
 import { noteMembership, ownConfiguration, refuseMember } from '../host/own-membership.ts';
 import { OWN_NODE_OPTIONS, ownName, ownNetworks, printLinks, printUnusedInterfaces } from '../host/own-node.ts';
 import { chooseProtection, PROTECTION_OPTION, PROTECTIONS } from '../host/protection.ts';
+import { givenTiming, proposeVmTiming, VM_TIMING_HINT } from '../host/timing-choice.ts';
 
 const CLUSTER_DEFAULT = 'nyx';
 const OTHER_LINKS =
   marked`To choose other links or another order, change them with \`nyxctl config edit\` before a second host joins. ` +
   'In a new setup, pass --link ADDRESS for each link.';
-const VM_TIMING =
-  'This host is a virtual machine. With the default timing, a node that is paused for two seconds is fenced. ' +
-  'To tolerate pauses, set timing: vm, or pass --timing vm in a new setup. See /usr/share/doc/nyx-cluster/guides/virtual-machines.md';
-
-function chosenTiming(options: GivenOptions) {
-  const given = options.value('timing');
-  const profile = TIMING_PROFILES.find((name) => name === given);
-  if (given === null || profile) return profile;
-  throw new UsageError(`Unknown timing profile "${given}".`, `Use one of: ${TIMING_PROFILES.join(', ')}.`);
-}
 
 async function writeInitialFiles(context: CommandContext, cluster: string, options: GivenOptions): Promise<void> {
-  const timing = chosenTiming(options);
+  const given = givenTiming(options);
   await refuseMember(context);
   const node = ownName(options);
   const networks = await ownNetworks(options);
@@ -41,6 +32,11 @@ async function writeInitialFiles(context: CommandContext, cluster: string, optio
     throw new NyxError('NYX_CLI_NO_NETWORK', 'This host has no network that is suitable for a cluster link.');
   }
   const protection = await chooseProtection(context, options);
+  const isOpen = !given && (await isVirtualMachine());
+  // A program that reads the result cannot answer, even if it was started on a terminal.
+  const isScript = options.has('json') || !context.terminal.isInteractive;
+  const isVmAccepted = isOpen && !isScript ? await proposeVmTiming(context.terminal, protection) : null;
+  const timing = isVmAccepted ? 'vm' : given;
   // Keep an existing key: the operator may already have copied it to other hosts.
   const key = existsSync(KEY_FILE) ? [] : [{ path: KEY_FILE, text: formatKeyFile([generateKey()]) }];
   const document = initialDocument({ cluster, node, links: networks.fit, isUnfenced: protection === 'none', timing });
@@ -49,7 +45,7 @@ async function writeInitialFiles(context: CommandContext, cluster: string, optio
   printLinks(context, networks.fit);
   printUnusedInterfaces(context, networks);
   if (!networks.isChosen) context.terminal.print(OTHER_LINKS);
-  if (!timing && (await isVirtualMachine())) context.terminal.print(VM_TIMING);
+  if (isOpen && isVmAccepted === null) context.terminal.print(VM_TIMING_HINT);
   context.terminal.print(PROTECTIONS[protection].next);
 }
 
@@ -64,6 +60,7 @@ export const setup: Command = {
     `Writes ${KEY_FILE} and ${CONFIGURATION_FILE}, with one link for each suitable network of this host. Then starts nyxd ` +
       'and waits until it responds. Existing files are not changed, so it is safe to run the command again.',
     'Link 0 carries DRBD by default, so dedicated networks come first, then the client LAN, and last the network of the BMCs. The command prints the order and its reasons.',
+    'On a virtual machine, the command proposes the timing profile vm, unless you pass --timing. Without a terminal, it keeps the default timing.',
     'Without --protection, the command asks for one of the following. You can combine the first two later.',
     ...Object.entries(PROTECTIONS).map(([name, { description }]) => `${name}: ${description}`),
     marked`To add more hosts, run \`nyxctl invitation create\`.`,
@@ -83,7 +80,7 @@ export const setup: Command = {
     else {
       const own = ownConfiguration()?.cluster;
       if (cluster !== undefined && own !== undefined && own !== cluster) await refuseMember(context);
-      const timing = chosenTiming(options);
+      const timing = givenTiming(options);
       if (timing && own !== undefined && timing !== ownConfiguration()?.timing.profile)
         throw new UsageError(
           'This host already has a configuration with another timing.',
