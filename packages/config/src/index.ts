@@ -137,4 +137,10 @@ export { DocumentSchema, SETTINGS } from './schema/document-schema.ts';
 export { editorSchema } from './schema/editor-schema.ts';
 export { type SchemaNode, schemaNode } from './schema/schema-vocabulary.ts';
 export { PORT_MAX, TTL_MAX } from './schema/transport-schema.ts';
-export { shortestWatchdogMs, toWitness, WATCHDOG_TIMEOUT_MAX_MS, witnessSections } from './schema/witness.ts';
+export {
+  expectedTakeoverMs,
+  shortestWatchdogMs,
+  toWitness,
+  WATCHDOG_TIMEOUT_MAX_MS,
+  witnessSections,
+} from './schema/witness.ts';

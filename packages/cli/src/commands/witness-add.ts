@@ -4,6 +4,7 @@ import {
   type ClusterConfiguration,
   type DocumentEdit,
   editDocument,
+  expectedTakeoverMs,
   SECRETS_DIRECTORY,
   shortestWatchdogMs,
   toWitness,
@@ -68,7 +69,7 @@ function editsFor(witness: WitnessConfiguration, current: ClusterConfiguration):
   return [...(current.fencing.enabled ? [] : set(['fencing'], {})), ...witnessRemoval(current), ...set([], sections)];
 }
 
-/** Prints the ways in which the configured witness can itself cause an outage. */
+/** Prints how long a failover takes, and the ways in which the configured witness can itself cause an outage. */
 async function printCosts(context: CommandContext, configuration: ClusterConfiguration): Promise<void> {
   const { terminal } = context;
   const print = (label: string, text: string): void => {
@@ -76,7 +77,13 @@ async function printCosts(context: CommandContext, configuration: ClusterConfigu
   };
   print('Note: ', WITNESS_PRICE);
   const cost = outageCost(configuration, (await context.api().events(0)).events);
-  if (!cost) return;
+  const watchdog = configuration.witness?.watchdog;
+  if (!cost || !watchdog) return;
+  const seconds = Math.round(expectedTakeoverMs(watchdog.timeoutMs, configuration.timing) / 100) / 10;
+  print(
+    'Note: ',
+    `Without a working fence device, a failover begins ${seconds} s after the last heartbeat of the lost node, or later with the watchdog of a BMC. A failover test usually shortens that wait.`,
+  );
   print('Note: ', WATCHDOG_LIMITS);
   print(cost.outcome === 'reset' ? 'Warning: ' : 'Note: ', `With this witness, ${cost.message}. ${cost.remedy}`.trim());
 }

@@ -4,7 +4,7 @@ import { formatDuration, parseDurationMs, t } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
 import type { TimingConfiguration } from '../model/cluster-configuration.ts';
 import { WATCHDOG_DEVICE } from '../model/defaults.ts';
-import { detectionExcessMs, ringFormationExcessMs } from '../model/ring-timing.ts';
+import { detectionExcessMs, ringFormationExcessMs, suspicionTimeoutOf } from '../model/ring-timing.ts';
 import {
   CONTEST_DELAY_MS,
   WITNESS_BACKENDS,
@@ -106,6 +106,16 @@ export function shortestWatchdogMs(requestTimeoutMs: number, timing: TimingConfi
   const neededMs = ringFormationExcessMs(timing) + turnMs + requestTimeoutMs + stopMs;
   return Math.max(WATCHDOG_TIMEOUT_MS, Math.ceil(neededMs / 1000) * 1000);
 }
+
+/** The ring feeds the watchdog for twice the suspicion timeout, and the last feed may take this much longer. */
+const FEED_GRACE_MS = 150;
+
+/**
+ * Predicts how long after its last heartbeat a node counts as fenced by a watchdog that has not been tested: the last feed, two
+ * countdowns, and a tenth for clock rates. The real wait comes from the node's promise. A simulator test compares the two.
+ */
+export const expectedTakeoverMs = (watchdogTimeoutMs: number, timing: TimingConfiguration): number =>
+  Math.ceil(1.1 * (2 * suspicionTimeoutOf(timing) + FEED_GRACE_MS + 2 * watchdogTimeoutMs));
 
 /** Returns the first reason why no client could use the location, or `null`. The message never repeats the URL. */
 export function locationProblem({ backend, url, fingerprint, caFile, region }: WitnessLocation) {

@@ -95,7 +95,7 @@ export function describeOutageCause(cause: OutageCause, count: number): string {
         ? t`${cause.node} is not responding and has not been fenced yet.`
         : t`${cause.node} is not responding.`;
     case 'awaits-witness':
-      return t`${cause.node} is absent, and the witness has not allowed its peer to continue alone. Check the witness, and run on both nodes: [[*# nyxctl status]].`;
+      return t`${cause.node} is absent. Its peer takes over only after it has won at the witness. For the progress, run on both nodes: [[*# nyxctl status]].`;
     case 'awaits-watchdog':
       return t`${cause.node} is not responding. Nyx takes over when the watchdog of ${cause.node} has expired.`;
     case 'failed':

@@ -25,9 +25,9 @@ export const WITNESS_PHRASES = {
   'peer-has-casting-vote': ({ peer }: With<'peer'>) => t`${peer} has the casting vote and may have newer data`,
   'terms-changing': () => t`the nodes lost contact while they were changing how a partition is decided`,
   'awaits-witness': ({ node, peer }: With<'node' | 'peer'>) =>
-    t`${peer} is absent, and the witness has not allowed ${node} to continue alone`,
+    t`${peer} is absent, and ${node} may continue alone only after it has won at the witness`,
   'on-peer-without-win': ({ role, node }: With<'role' | 'node'>) =>
-    t`${mayBeOn(role, node)}, which is unreachable, and the witness has not allowed this node to continue alone`,
+    t`${mayBeOn(role, node)}, which is unreachable, and this node has not yet won at the witness`,
   'on-self-fencing-node': ({ role, node }: With<'role' | 'node'>) =>
     t`${mayStillBeOn(role, node)}, which is lost and counts as fenced once its watchdog has expired`,
   'io-awaits-witness': ({ resource, node }: With<'resource' | 'node'>) =>

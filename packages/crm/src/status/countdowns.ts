@@ -25,6 +25,9 @@ export function countdownFor(input: StatusInput, name: string): Countdown | null
     const endsAt = isoTime(input.epochMs + Math.max(0, suspicionTimeoutOf(configuration.timing) - silentMs));
     return { label: t`Time left for the node to respond`, endsAt };
   }
+  const turnAtMs = input.witness?.turnAtMs;
+  if (turnAtMs !== undefined && !input.members.includes(name))
+    return { label: t`Time until this node asks the witness`, endsAt: isoTime(toEpochMs(input, Math.ceil(turnAtMs))) };
   const node = findNode(state, name);
   const absence = node && findEntry(state, seqAt(state, `node ${node.name}`));
   if (!node || !absence || !configuration || !isCurrent) return null;

@@ -56,13 +56,19 @@ function conditionOf(input: StatusInput, arbitration: Arbitration): Pick<Witness
     return { state: 'blocked', reason: t`${self.name} cannot continue alone: ${renderPhrase(witness.defeat)}` };
   if (witness.situation === 'contending') {
     const peer = configuration.nodes.find(({ name }) => name !== self.name)?.name ?? '';
-    return { state: 'changing', reason: phraseText('awaits-witness', { node: self.name, peer }) };
+    return { state: 'changing', reason: describeContest(input, peer) };
   }
   const reason = isSame(arbitration.recorded, [self.name])
     ? t`the witness has recorded that ${self.name} continues alone`
     : t`${self.name} continues alone, but the witness has not recorded that yet`;
   return { state: 'alone', reason };
 }
+
+/** Says that this node has not won yet. Before its turn, it has not even asked the witness. */
+const describeContest = ({ self, witness }: StatusInput, peer: string): string =>
+  witness?.turnAtMs === undefined
+    ? phraseText('awaits-witness', { node: self.name, peer })
+    : t`${peer} is absent, and ${self.name} is waiting for its turn to ask the witness; no action is needed`;
 
 /** Whether the witness is out of use or a node cannot use it. A degraded witness otherwise lacks a watchdog. */
 export const isUnusable = ({ state, arbiter, nodes }: WitnessStatus): boolean =>
@@ -115,7 +121,7 @@ export function awaitsWatchdogOf({ state, configuration, partitionRole }: Status
 export function describeWitnessWait(input: StatusInput, { name }: NodeRecord): string | null {
   const { state, configuration, self, members } = input;
   const isPresent = members.includes(name);
-  if (lacksWin(input)) return isPresent ? null : phraseText('awaits-witness', { node: self.name, peer: name });
+  if (lacksWin(input)) return isPresent ? null : describeContest(input, name);
   if (awaitsWatchdogOf(input, name)) {
     if (isPresent) return t`${name} is about to be reset by its watchdog`;
     const time = formatDuration(Math.ceil((selfFencingMs(state, name) ?? 0) / 1000) * 1000);

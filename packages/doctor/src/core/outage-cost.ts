@@ -1,5 +1,5 @@
 /** Says what a short network outage costs a cluster with a witness and watchdogs, for `doctor` and `witness add`. */
-import { type ClusterConfiguration, shortestWatchdogMs, WATCHDOG_TIMEOUT_MAX_MS } from '@nyx/config';
+import { type ClusterConfiguration, detectionExcessMs, shortestWatchdogMs, WATCHDOG_TIMEOUT_MAX_MS } from '@nyx/config';
 import { describeDuration, formatDuration, listed, t } from '@nyx/foundation';
 import { type OperationEvent, stopTimeOf } from './stop-time.ts';
 
@@ -18,7 +18,8 @@ export function outageCost(configuration: ClusterConfiguration, events: readonly
   if (!witness?.watchdog) return null;
   const { ms, slowest, unmeasured } = stopTimeOf(configuration, events);
   const neededMs = shortestWatchdogMs(witness.location.timeoutMs, timing, ms);
-  const outage = describeDuration(witness.location.timeoutMs);
+  // A node does not ask the witness before it has noticed the loss of its peer.
+  const outage = describeDuration(detectionExcessMs(timing) + witness.location.timeoutMs);
   const timeout = describeDuration(witness.watchdog.timeoutMs);
   if (slowest !== null && neededMs > witness.watchdog.timeoutMs) {
     return {

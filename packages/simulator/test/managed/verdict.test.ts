@@ -292,7 +292,8 @@ it.each([
   scene.runFor(20_000);
   scene.kill('node-1');
   const first = () => scene.core('node-2').status().verdict.problems[0];
-  scene.runUntil(() => Boolean(first()?.countdown));
+  // The turn at the witness has a countdown of its own.
+  scene.runUntil(() => Boolean(first()?.countdown) && scene.core('node-2').status().witness?.state !== 'changing');
   const problem = first();
   expect(problem).toMatchObject({ cause: null, nextStep: null, details: expect.any(String) });
   const end = () => reportingOf(scene.core('node-2').state).journal.find((entry) => entry.code === code);

@@ -1,8 +1,11 @@
 /** Tests that the status, the alerts and `what-if` tell the truth about a cluster with a witness. */
+import { expectedTakeoverMs } from '@nyx/config';
 import { reportingOf, statePredictor, whatIfQuestion } from '@nyx/crm/core';
 import { ERROR_CATALOGUE } from '@nyx/foundation';
 import { whatIf } from '@nyx/scheduler';
 import { describe, expect, it } from 'vitest';
+import { ringScenario } from '../../src/managed/scenario/ring-scenario.ts';
+import { SLOW_TIMINGS, setTiming } from '../../src/managed/world/differing-settings.ts';
 import { type DocumentTerms, WITNESS } from '../../src/managed/world/documents.ts';
 import { document } from './documents.ts';
 import { codedProblems, Scene } from './scene.ts';
@@ -58,6 +61,37 @@ describe('the status with a witness', () => {
     expect(idle.pop()).toMatchObject({ code: 'cluster-settled', parameters: { blocked: [] } });
     expect(idle.at(-1)).toMatchObject({ parameters: { awaited: 'watchdog' } });
     for (const entry of idle) expect(entry).toMatchObject({ code: 'takeover-waits', parameters: { blocked: [] } });
+  });
+
+  it('counts down through the whole failover of timing: vm, which takes as long as predicted', () => {
+    const timeoutMs = 114_000;
+    const witness = { ...WITNESS, watchdogMs: timeoutMs };
+    const ring = { ...ringScenario(2), timing: SLOW_TIMINGS.vm.ring, modeledLinks: SLOW_TIMINGS.vm.links };
+    const scene = Scene.started({
+      document: document('timing: vm\n', 2, { witness, fencing: 'none' }),
+      terms: { ring },
+    });
+    for (const host of scene.cluster.hosts) setTiming(scene.cluster, host, SLOW_TIMINGS.vm);
+    scene.awaitWitness();
+    const takeoverMs = expectedTakeoverMs(timeoutMs, { profile: 'vm', values: {} });
+    expect(takeoverMs).toBeCloseTo(328_000, -2);
+    expect(reach(scene, 'node-2', 'ready', 3000).witness?.nodes).toMatchObject(Array(2).fill({ takeoverMs }));
+    scene.kill('node-1');
+    const after = (ms: number) => {
+      scene.runFor(ms);
+      const status = scene.core('node-2').status();
+      const countdown = status.verdict.problems.find((problem) => problem.countdown)?.countdown;
+      expect(JSON.stringify(status)).not.toMatch(/nyxctl recover|not allowed|is blocked/);
+      return { status, leftS: (Date.parse(countdown?.endsAt ?? '') - Date.parse(status.at)) / 1000 };
+    };
+    const inTurn = after(50_000);
+    expect(inTurn.status.witness?.reason).toContain('waiting for its turn');
+    expect(inTurn.status.verdict.severity).toBe('critical');
+    expect(inTurn.leftS).toBeCloseTo(71 - 50, -0.5);
+    expect(after(50_000).leftS).toBeCloseTo(328 - 100, -0.5);
+    expect(after(225_000).status.nodes[0]?.state).not.toBe('fenced');
+    scene.runFor(10_000);
+    scene.expectService('node-2');
   });
 
   it('does not log that a dead node responded if its watchdog expires while its fence device hangs', () => {

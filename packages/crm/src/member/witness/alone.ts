@@ -57,9 +57,11 @@ function* awaitTurn(member: Member): Steps {
   const ms = delayMs(member);
   if (ms === 0 || isUncontested()) return;
   const { state, configuration } = replica;
-  const { nowMs, effects } = member.step();
+  const { nowMs, clusterMs, effects } = member.step();
   if (replica.inSync && configuration) power.ask({ state, configuration, nowMs }, peerOf(member)?.name ?? '', effects);
+  member.turnAtMs = clusterMs + ms;
   yield pause(ms, isUncontested);
+  member.turnAtMs = undefined;
 }
 
 /** A manager that has only the state on its disk applies no messages until it has ended its wait. */

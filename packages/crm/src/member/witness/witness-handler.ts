@@ -25,6 +25,8 @@ export interface LocalWitnessView {
   readonly situation: Situation;
   readonly health: WitnessHealth | null;
   readonly defeat: Phrase | null;
+  /** See `Member`. */
+  readonly turnAtMs: number | undefined;
   readonly isWatchdogDisarmed: boolean;
 }
 
@@ -60,8 +62,8 @@ export class WitnessHandler {
   }
 
   get view(): LocalWitnessView {
-    const { health, defeat } = this.#member;
-    return { situation: this.#situation, health, defeat, isWatchdogDisarmed: this.#watchdog.isDisarmed };
+    const { health, defeat, turnAtMs } = this.#member;
+    return { situation: this.#situation, health, defeat, turnAtMs, isWatchdogDisarmed: this.#watchdog.isDisarmed };
   }
 
   /** Whether this node must stop its resources, because its peer may take them over without a fence device. */
@@ -108,6 +110,7 @@ export class WitnessHandler {
     this.#runsFor = runsFor;
     this.#member.defeat = null;
     this.#member.namedIn = undefined;
+    this.#member.turnAtMs = undefined;
     if (this.#situation === 'together') this.#member.waitingSinceMs = null;
     const steps = this.#steps();
     first.run(steps[0] ?? null, effects);

@@ -218,8 +218,12 @@ function nodeProblems(facts: HealthFacts, node: NodeStatus): readonly Problem[] 
   if (facts.unresponsive.includes(name)) return [unresponsiveProblem(facts, name)];
   switch (state) {
     case 'lost':
-    case 'fencing':
-      return [{ ...absent(t`${name} is not responding.`), severity: 'critical' }];
+    case 'fencing': {
+      // This node may be waiting for its turn at the witness, which ends without an operator.
+      const countdown = facts.countdownFor(name);
+      const wait = countdown && { countdown, nextStep: null };
+      return [{ ...absent(t`${name} is not responding.`), severity: 'critical', ...wait }];
+    }
     case 'fenced':
       // With a witness, the node may only have stopped its resources.
       if (status.witness) return [absent(t`${name} counts as fenced and has not rejoined.`)];
