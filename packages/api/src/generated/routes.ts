@@ -67,8 +67,8 @@ export interface Routes {
   'POST daemon/stop': { query?: { wait?: "settled" | undefined; timeout?: string | undefined; reason?: string | undefined }; body?: { stopServices?: boolean | undefined } | null; answer: CommandAnswer };
   'POST announce-restart': { query?: { wait?: "settled" | undefined; timeout?: string | undefined; reason?: string | undefined }; body: { withinMs: number }; answer: CommandAnswer };
   'GET certificate': { answer: CertificateView };
-  'PUT certificate': { query?: { scope?: "cluster" | "node" | undefined }; body: { keyPem: string; certificatePem: string }; answer: { changed: boolean; missingOn: Array<string>; fingerprint: string | null; expiresAt: string | null; authority: string | null; node: { issuer: "cluster" | "site"; fingerprint: string } | null; address: string | null; names: Array<string> } };
-  'DELETE certificate': { query?: { scope?: "cluster" | "node" | undefined }; answer: { changed: boolean; missingOn: Array<string>; fingerprint: string | null; expiresAt: string | null; authority: string | null; node: { issuer: "cluster" | "site"; fingerprint: string } | null; address: string | null; names: Array<string> } };
+  'PUT certificate': { query?: { scope?: "cluster" | "node" | undefined }; body: { keyPem: string; certificatePem: string }; answer: { changed: boolean; missingOn: Array<string>; fingerprint: string | null; startsAt: string | null; expiresAt: string | null; authority: string | null; node: { issuer: "cluster" | "site"; fingerprint: string } | null; address: string | null; names: Array<string> } };
+  'DELETE certificate': { query?: { scope?: "cluster" | "node" | undefined }; answer: { changed: boolean; missingOn: Array<string>; fingerprint: string | null; startsAt: string | null; expiresAt: string | null; authority: string | null; node: { issuer: "cluster" | "site"; fingerprint: string } | null; address: string | null; names: Array<string> } };
   'GET ring': { answer: RingView };
   'POST ring/rotate-key': { answer: RingReport };
   'POST ring/reload': { answer: RingReport };
@@ -489,6 +489,7 @@ type NodeFiles = {
 };
 type CertificateView = {
   fingerprint: string | null;
+  startsAt: string | null;
   expiresAt: string | null;
   authority: string | null;
   node: { issuer: "cluster" | "site"; fingerprint: string } | null;
