@@ -220,7 +220,7 @@ function nodeProblems(facts: HealthFacts, node: NodeStatus): readonly Problem[] 
     case 'lost':
     case 'fencing': {
       // This node may be waiting for its turn at the witness, which ends without an operator.
-      const countdown = facts.countdownFor(name);
+      const countdown = status.witness?.state === 'changing' ? facts.countdownFor(name) : null;
       const wait = countdown && { countdown, nextStep: null };
       return [{ ...absent(t`${name} is not responding.`), severity: 'critical', ...wait }];
     }
