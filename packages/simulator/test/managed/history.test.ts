@@ -315,3 +315,19 @@ it('keeps the alert about a lasting failure in the incident of that failure', ()
   expect(codesIn(historyOf(scene).incident(incident?.id ?? 0)?.events)).toContain('problem-found');
   expect(historyOf(scene).incidents({ resource: 'web', only: 'problems' })).toEqual([incident]);
 });
+
+it.each([
+  ['node', (scene: Scene) => scene.lose('node-1')],
+  ['link', (scene: Scene) => pollLinks(scene, 'node-2')],
+])('dates the alert about a lost %s as its incident', (_, lose) => {
+  const scene = Scene.started({
+    document: document('', 2, { hasSpareLink: true }),
+    hasLinks: true,
+    devicesReportPower: false,
+  });
+  lose(scene);
+  scene.runFor(70_000);
+  const { cause, events } = historyOf(scene).incident(problemsOf(scene).at(-1)?.id ?? 0) ?? {};
+  const alert = events?.find(({ code }) => code === 'problem-found');
+  expect(Math.abs(Date.parse(String(alert?.data.beganAt)) - Date.parse(cause?.at ?? ''))).toBeLessThan(50);
+});

@@ -8,7 +8,8 @@ import type { ServiceHealth } from '../../health/services.ts';
 import { isOnline } from '../../replicated/machines/node-machine.ts';
 import type { IncidentUpdate, ServiceIncident } from '../../replicated/messages/alert-messages.ts';
 import { entriesOfKind, findEntry } from '../../replicated/reporting/journal.ts';
-import { type ClusterState, findNode } from '../../replicated/state/cluster-state.ts';
+import { linkOutages } from '../../replicated/reporting/link-outages.ts';
+import { type ClusterState, type ConfiguredState, findNode } from '../../replicated/state/cluster-state.ts';
 import { isAlerted } from '../../replicated/state/incidents.ts';
 import { isoTime } from '../../replicated/state/writer.ts';
 import { messageOf, type StoredEntry } from '../../reporting/catalog.ts';
@@ -191,8 +192,25 @@ const failureBehind = (state: ClusterState, problems: readonly HealthProblem[]):
     ),
   );
 
+/** Returns the last replies of the nodes and links whose loss a problem describes, in ISO 8601. */
+function lastReplies(view: ConfiguredState, problem: HealthProblem, epochOffsetMs: number): readonly string[] {
+  const kind = kindOfProblem(problem);
+  if (kind === 'link')
+    return linkOutages(view).flatMap(({ nodes, since }) =>
+      nodes.every((node) => problem.nodes.includes(node)) ? since : [],
+    );
+  if (kind !== 'node' && kind !== 'fencing') return [];
+  const changes = entriesOfKind(view.state, 'node-lost', 'node-joined');
+  return problem.nodes.flatMap((name) => {
+    const { data, clusterMs } = changes.findLast(({ node }) => node === name) ?? {};
+    return typeof data?.silentMs === 'number' && clusterMs !== undefined
+      ? isoTime(clusterMs - data.silentMs + epochOffsetMs)
+      : [];
+  });
+}
+
 export function problemEntry(
-  state: ClusterState,
+  view: ConfiguredState,
   incidents: readonly ServiceIncident[],
   problems: readonly HealthProblem[],
   healths: Healths,
@@ -205,12 +223,14 @@ export function problemEntry(
   );
   const services = [...new Set(problems.flatMap((problem) => problem.services))];
   const parameters = { subjects: subjectsOf(incidents), texts, ...onlyProbedIn(services, healths) };
+  const replies = problems.flatMap((each) => lastReplies(view, each, incidents[0]?.epochOffsetMs ?? 0));
+  const [beganAt = null] = [beginningTime(incidents).beganAt, ...replies].sort();
   return {
     event: { code: 'problem-found', parameters },
     node: incidents[0]?.node ?? null,
     resource: null,
-    cause: failureBehind(state, problems)?.seq ?? null,
-    data: { subjects: subjectsOf(incidents).join(', '), ...beginningTime(incidents) },
+    cause: failureBehind(view.state, problems)?.seq ?? null,
+    data: { subjects: subjectsOf(incidents).join(', '), beganAt },
   };
 }
 

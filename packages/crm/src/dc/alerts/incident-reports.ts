@@ -71,7 +71,7 @@ export function reportsOf(view: MeasuringView, review: IncidentReview, facts: Fa
   const found = review.outagesToReport.filter((each) => !isOfService(each));
   const named = found.flatMap(({ subject }) => alertable.get(subject) ?? []);
   for (const incident of found) noteAsked(incident, alertable.get(incident.subject));
-  if (found.length > 0) entries.push(problemEntry(view.state, found, named, healths));
+  if (found.length > 0) entries.push(problemEntry(view, found, named, healths));
   const resolved = review.recoveriesToReport.filter((each) => !isOfService(each));
   const remaining = (problems ?? []).filter(({ acknowledgment, nextStep }) => acknowledgment === null && nextStep);
   const alerted = [...reportingOf(view.state).incidents.filter(isAlerted), ...found].map(({ subject }) => subject);
