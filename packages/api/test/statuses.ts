@@ -143,6 +143,7 @@ function assessed(
     allowsRetry: () => true,
     attemptFor: () => null,
     movesForRoom: () => [],
+    faultBehind: () => null,
     recoveryAdviceFor: () => null,
     absenceOf: () => null,
     canPowerOn: () => false,

@@ -40,7 +40,7 @@ import {
   isRestartingInPlace,
   type NodeRecord,
 } from '../replicated/state/cluster-state.ts';
-import { listFailures } from '../replicated/state/failures.ts';
+import { listFaults } from '../replicated/state/failures.ts';
 import { hasExitedUnmonitored, isUnfit } from '../replicated/state/fitness.ts';
 import { findOpenIncident, isOpen, isRoutine, isUnplanned } from '../replicated/state/incidents.ts';
 import { findInstance } from '../replicated/state/instance.ts';
@@ -601,7 +601,7 @@ interface Absence {
 
 /** Returns the latest failure, unless the resource has recovered from it. `state` has only its records. */
 function unrecoveredFailure(state: ClusterState, { isFailed, placed, names }: Absence) {
-  const failure = listFailures(state).at(-1);
+  const failure = listFaults(state).at(-1);
   if (!failure || isFailed) return failure;
   const recovery = placed.clone?.promotion ? 'promote' : 'start';
   // Fencing and probes discard the history that shows a recovery, but keep the failure.

@@ -9,7 +9,7 @@ import { isRuledOutWhenReady } from '../health/readiness.ts';
 import { reportingOf } from '../replicated/reporting/journal.ts';
 import { linkOutages } from '../replicated/reporting/link-outages.ts';
 import { findNode, isInStandby, type NodeRecord, versionOf } from '../replicated/state/cluster-state.ts';
-import { listFailures } from '../replicated/state/failures.ts';
+import { listFaults } from '../replicated/state/failures.ts';
 import { isUnfit } from '../replicated/state/fitness.ts';
 import { knownNodes } from '../replicated/state/instance-queries.ts';
 import { effectiveOverrides } from '../replicated/state/overrides.ts';
@@ -79,7 +79,7 @@ export function statusWithoutVerdict(input: StatusInput): BareStatus {
     databases: databaseStatuses(input),
     takeoverGaps: input.configuration?.observing ? null : takeoverGaps(input, witness),
     lastFailoverTest: lastFailoverTest(input),
-    failures: listFailures(state)
+    failures: listFaults(state)
       .slice(-FAILURES_SHOWN)
       .map(({ intervalMs: _, ...failure }) => failure),
     lastEvent: reportingOf(state).lastSeq,

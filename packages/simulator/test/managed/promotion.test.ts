@@ -2,6 +2,7 @@
 import { listFailures, type OperationInFlight } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { DATA, documentOf, SERVICE_MEMBERS } from '../../src/managed/world/documents.ts';
+import { document } from './documents.ts';
 import { codedProblems, Scene, type SceneOptions } from './scene.ts';
 
 interface Terms {
@@ -459,4 +460,24 @@ describe('a monitor that changes the scores one by one', () => {
     act(scene);
     scene.runUntil(() => nodesWith(scene, 'promoted')[0] === 'node-2', withinMs);
   });
+});
+
+it('shows the crash of a promoted instance as one fault, although its demotion then finds it stopped', () => {
+  const scene = Scene.started({
+    document: document('', 2).replace(
+      /^resources:[\s\S]*/m,
+      'resources:\n  data: { promotable: {}, primitive: { agent: ocf:heartbeat:Stateful } }\n',
+    ),
+    agent: ({ kind }) => (kind === 'demote' ? { exitCode: 7 } : null),
+  });
+  const node = scene.log.find((line) => line.startsWith('promote'))?.split(' ')[2] ?? '';
+  scene.host(node).agents?.crashResource('data');
+  scene.runUntil(() => scene.log.includes(`stop data ${node}`));
+  scene.settle();
+  const { failures, verdict, resources } = scene.core(node).status();
+  expect(resources[0]?.failCounts).toEqual({ [node]: 2 });
+  expect(failures).toMatchObject([{ operation: 'monitor' }]);
+  expect(verdict.problems.filter(({ failure }) => failure)).toMatchObject([
+    { summary: `data has failed on ${node}.`, failure: { operation: 'monitor' } },
+  ]);
 });

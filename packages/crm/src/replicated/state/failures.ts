@@ -1,6 +1,6 @@
 /** Lists the failures of instances for the status and for alerts, and cleans them up. */
 
-import { judgeResult, resultWords } from '@nyx/scheduler/replay';
+import { judgeResult, OCF, resultWords } from '@nyx/scheduler/replay';
 import { type ClusterState, isNodeOnline } from './cluster-state.ts';
 import { clearFailures, findInstance, type Instance, type InstanceKey, sendEvent } from './instance.ts';
 import { forgetRetries } from './retries.ts';
@@ -32,6 +32,28 @@ export const listFailures = ({ instances }: ClusterState): readonly ListedFailur
       reason: resultWords(latest),
       at: isoTime(latest.epochMs ?? 0),
     }));
+
+/**
+ * Returns the failure of a demotion that found the instance dead, as the monitor had done before. Some agents report that as an
+ * error, which counts, but it is the same fault.
+ */
+export function followUpFailure({ failures }: Pick<Instance, 'failures'>): Instance['failures'][number] | undefined {
+  const demotion = failures.find(({ latest }) => latest.operation === 'demote' && latest.exitCode === OCF.notRunning);
+  const follows = failures.some(
+    ({ latest }) => latest.intervalMs > 0 && latest.callId < (demotion?.latest.callId ?? 0),
+  );
+  return follows ? demotion : undefined;
+}
+
+/** Like {@link listFailures}, but lists each fault once, with the operation that detected it. */
+export const listFaults = (state: ClusterState): readonly ListedFailure[] =>
+  listFailures({
+    ...state,
+    instances: state.instances.map((instance) => {
+      const followUp = followUpFailure(instance);
+      return followUp ? { ...instance, failures: instance.failures.filter((each) => each !== followUp) } : instance;
+    }),
+  });
 
 /** Clears the failures of these instances. Those whose node is online are also probed again. */
 export function cleanUpInstances(state: ClusterState, keys: readonly InstanceKey[]): void {

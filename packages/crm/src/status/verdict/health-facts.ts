@@ -26,7 +26,7 @@ import { canResetItself } from '../../replicated/rules/self-reset.ts';
 import { releasedByCleanup, staleReplicas } from '../../replicated/rules/stale-replicas.ts';
 import { bansIn } from '../../replicated/state/agent-attributes.ts';
 import { type ConfiguredState, findNode } from '../../replicated/state/cluster-state.ts';
-import { listFailures } from '../../replicated/state/failures.ts';
+import { followUpFailure, listFailures, listFaults } from '../../replicated/state/failures.ts';
 import { findInstance } from '../../replicated/state/instance.ts';
 import { probeResultOf } from '../../replicated/state/probe-results.ts';
 import { retriesOf } from '../../replicated/state/retries.ts';
@@ -137,6 +137,13 @@ function repairFacts(input: StatusInput, view: ConfiguredState | null) {
       return !own || allowsRetry(configuration, own);
     },
     /** The moves that Nyx does not make for a separated resource of lower priority. */
+    /** If `failure` only repeats a fault, returns that fault, and the part of the fail count that is due to such repeats. */
+    faultBehind(failure: FailureStatus): { fault: FailureStatus; repeats: number } | null {
+      const instance = findInstance(state, failure.resource, failure.node);
+      const followUp = instance && followUpFailure(instance);
+      const fault = followUp && listFaults({ ...state, instances: [instance] }).at(-1);
+      return fault ? { fault, repeats: followUp.count } : null;
+    },
     movesForRoom: () => (input.plan ? movesForRoom(input.plan) : []),
     staleReplicas: stale,
     /** Returns a stale replica that this cleanup could promote. */

@@ -173,15 +173,17 @@ function failureProblems(facts: HealthFacts): readonly Problem[] {
   const latest = new Map(failures.map((failure) => [`${withoutNumber(failure.resource)} ${failure.node}`, failure]));
   return status.resources.flatMap(({ id, failCounts, state, node: current, instances }) =>
     status.nodes.flatMap(({ name: node }): readonly Problem[] => {
-      const failure = latest.get(`${id} ${node}`);
-      if (!failure || inOutages.has(id)) return [];
-      const count = failCounts[node] ?? 1;
-      const isCounted = count > 1 && count < SCORE_INFINITY;
+      const last = latest.get(`${id} ${node}`);
+      if (!last || inOutages.has(id)) return [];
+      const { fault: failure = last, repeats = 0 } = facts.faultBehind(last) ?? {};
+      const failCount = failCounts[node] ?? 1;
+      const count = failCount - repeats;
+      const isCounted = count > 1 && failCount < SCORE_INFINITY;
       return [
         {
           kind: 'failure',
           subject: { type: 'resources', resources: [id] },
-          identity: [id, count, failure.at],
+          identity: [id, failCount, last.at],
           failure,
           summary: isCounted ? t`${id} has failed ${count} times on ${node}.` : t`${id} has failed on ${node}.`,
           causes: [
