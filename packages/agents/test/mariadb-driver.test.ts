@@ -260,7 +260,8 @@ describe.runIf(process.getuid?.() === 0 && existsSync('/usr/sbin/mariadbd'))('oc
         .sql(`INSERT INTO shop.orders VALUES (LENGTH('${'x'.repeat(10_000)}'))`, 'shop')
         .catch(() => 'ended');
       await a.until({ role: 'silent' });
-      const answer = await a.attempt('monitor', { timeoutMs: 1000 });
+      // The monitor must not use up its timeout.
+      const answer = await a.attempt('monitor', { timeoutMs: 3_600_000 });
       expect(answer).toMatchObject({ exitCode: 1, exitReason: expect.stringContaining('disk is full') });
       await a.run('stop');
       expect(await a.attempt('start')).toMatchObject({

@@ -73,9 +73,15 @@ export interface ReplicaFacts extends ServerFacts {
   readonly unused: { readonly lineage: string; readonly isCopy: boolean } | null;
 }
 
-/** `silent`: the server has processes, but does not answer. */
-export type RoleFacts =
-  PrimaryFacts | ReplicaFacts | { readonly role: 'stopped' } | { readonly role: 'silent'; readonly reason: string };
+/** The server has processes, but does not serve. */
+export interface SilentFacts {
+  readonly role: 'silent';
+  readonly reason: string;
+  /** The server is not just slow, so a monitor does not wait for it. */
+  readonly hasFailed?: boolean;
+}
+
+export type RoleFacts = PrimaryFacts | ReplicaFacts | SilentFacts | { readonly role: 'stopped' };
 
 /** The state of this node's copy of a database. */
 export type DatabaseFacts = FileFacts & RoleFacts;

@@ -6,7 +6,7 @@
  */
 import type { HostPrograms } from '../builtin/builtin-agent.ts';
 import type { AgentMetadata, ParameterDescription } from '../core/agent-metadata.ts';
-import type { DatabaseContext, PrimaryFacts, RebuildProgress, ReplicaFacts } from './database-contract.ts';
+import type { DatabaseContext, PrimaryFacts, RebuildProgress, ReplicaFacts, SilentFacts } from './database-contract.ts';
 
 /** The exit code of a start that only a new copy of the data can repair. The status then offers the rebuild. */
 export const NEEDS_COPY = 90;
@@ -50,7 +50,7 @@ export interface DatabaseServer {
   /** Returns {@link FileFacts.data}. Needs no server. */
   identifyData(): Promise<string | null>;
   /** Asks the running server. Starts no process while its session lasts. `unused` need not consider Nyx's own marks. */
-  observe(call: DriverCall): Promise<PrimaryFacts | ReplicaFacts>;
+  observe(call: DriverCall): Promise<PrimaryFacts | ReplicaFacts | SilentFacts>;
   /** Starts the server as a read-only replica with the link `none`, whatever it was before, and waits until it answers. */
   start(call: DriverCall): Promise<void>;
   /** Runs before the stop signal, for example to keep waiting commits from being acknowledged. A failure is ignored. */

@@ -130,7 +130,7 @@ export class LocalDatabase {
       const facts = await this.#look(call);
       if (facts.role === 'stopped') return ocfAnswer(OCF_EXIT.notRunning);
       if (facts.role !== 'silent') return facts.role === 'primary' ? ocfAnswer(OCF_EXIT.runningPromoted) : SUCCESS;
-      if (performance.now() >= deadlineMs || (await findServer(layout)) === null)
+      if (facts.hasFailed || performance.now() >= deadlineMs || (await findServer(layout)) === null)
         return ocfAnswer(OCF_EXIT.genericError, facts.reason);
       await pause(RETRY_MS, undefined, { signal: call.signal });
     }

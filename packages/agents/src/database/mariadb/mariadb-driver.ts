@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import { errorMessage, t } from '@nyx/foundation';
 import { OCF_EXIT } from '../../core/ocf-exit-code.ts';
 import { birthOf, freeBytes, RESERVE_BYTES } from '../data-directory.ts';
-import type { PrimaryFacts, ReplicaFacts, ReplicationFault } from '../database-contract.ts';
+import type { PrimaryFacts, ReplicaFacts, ReplicationFault, SilentFacts } from '../database-contract.ts';
 import { fileStatus } from '../database-files.ts';
 import {
   type DatabaseDriver,
@@ -88,11 +88,12 @@ class MariadbServer implements DatabaseServer {
     return system && `${system}:${await birthOf(join(datadir, 'ibdata1'))}`;
   }
 
-  async observe({ signal }: DriverCall): Promise<PrimaryFacts | ReplicaFacts> {
+  async observe({ signal }: DriverCall): Promise<PrimaryFacts | ReplicaFacts | SilentFacts> {
     const look = await this.#look(signal);
     const waitingMs = this.#waiting.elapsedMs(Number(look.waiting) > 0 ? look.confirmed : undefined);
     // The server would wait forever, and every commit with it. A restart fails, so a current replica takes over.
-    if (look.isReplica === '0' && look.waitsForDisk === '1') throw new Error(fullDisk());
+    if (look.isReplica === '0' && look.waitsForDisk === '1')
+      return { role: 'silent', reason: fullDisk(), hasFailed: true };
     if (look.isReplica === '0') return primaryFacts(look, waitingMs);
     return replicaFacts(look, {
       run: await this.#runOf(look),
