@@ -170,6 +170,7 @@ function assessed(
     isFailed: () => false,
     isAnswering: () => false,
     addresses: new Map(),
+    expectedReturnOf: () => null,
     standbyRequestOf: () => undefined,
     ...known,
   });

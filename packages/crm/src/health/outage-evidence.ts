@@ -2,6 +2,7 @@
 
 import { namesInState, type PlacedPrimitive, serviceLayout, topLevelOf } from '@nyx/config';
 import { memoized } from '@nyx/foundation';
+import { originOf } from '../replicated/reporting/causes.ts';
 import {
   entriesAbout,
   entriesOfKind,
@@ -12,8 +13,9 @@ import {
   seqAt,
 } from '../replicated/reporting/journal.ts';
 import type { ClusterState, ConfiguredState } from '../replicated/state/cluster-state.ts';
-import { findOpenIncident } from '../replicated/state/incidents.ts';
+import { findOpenIncident, isRoutine } from '../replicated/state/incidents.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
+import { unansweredSinceMs } from './client-probes.ts';
 
 /** A probe can miss 2 s, and reports a silence within 1.5 s of the last response. */
 const SILENCE_AFTER_START_MS = 3500;
@@ -74,6 +76,44 @@ export function requestBeforeSilence({ state, configuration }: View, service: st
   if (!start || entryAgeMs(start, sinceMs) > SILENCE_AFTER_START_MS) return null;
   const request = findEntry(state, Number(start.data.originSeq));
   return isRequest(request) && entryAgeMs(request, sinceMs) >= 0 ? request.seq : null;
+}
+
+/** How soon after the stop of a part a service must fall silent for that stop to be the reason. */
+const SILENCE_AFTER_STOP_MS = 5000;
+
+export interface SilencingStop {
+  /** The request to stop, if the log still has it. */
+  readonly causeSeq: number | null;
+}
+
+/**
+ * Returns the stop that explains why a service does not answer its client probe. `stopped` are its parts that are stopped on
+ * purpose. A service that was silent before such a stop, or has answered after it, does not need that part.
+ */
+export function stopBeforeSilence(
+  view: View,
+  service: string,
+  stopped: readonly PlacedPrimitive[],
+): SilencingStop | null {
+  const { state, configuration, clusterMs } = view;
+  const { incidents, journal } = reportingOf(state);
+  // The incident outlasts a move and a change of the DC, which both restart the probe's finding.
+  const incident = findOpenIncident(incidents, service);
+  const sinceMs = incident?.lastHealthyMs ?? incident?.notedMs ?? unansweredSinceMs(state, service) ?? clusterMs;
+  for (const placed of stopped) {
+    const entries = entriesAbout(state, namesInState(configuration, placed));
+    // An operator has stopped the part whose failure began the outage.
+    if (incident && entries.some(({ seq }) => seq === incident.causeSeq)) return incident;
+    const stops = entries.filter(({ data }) => data.operation === 'stop');
+    const began = stops.findLast(({ kind }) => kind === 'operation-started');
+    const ended = stops.find(({ seq }) => seq > (began?.seq ?? 0));
+    const isDuringStop = began ? entryAgeMs(began, sinceMs) >= 0 : ended !== undefined;
+    if (isDuringStop && (!ended || entryAgeMs(ended, sinceMs) <= SILENCE_AFTER_STOP_MS))
+      return { causeSeq: originOf(state, began?.cause ?? null) };
+  }
+  // The log no longer has the stop, but the incident shows that it has explained the silence so far.
+  const isOlderThanLog = journal[0] !== undefined && entryAgeMs(journal[0], sinceMs) < 0;
+  return stopped.length > 0 && incident && isRoutine(incident) && isOlderThanLog ? incident : null;
 }
 
 export interface CausingChange {

@@ -74,6 +74,8 @@ import {
   msSinceLastHeard,
   requestBeforeSilence,
   wentDownUnmonitored,
+  type SilencingStop,
+  stopBeforeSilence,
 } from './outage-evidence.ts';
 import { resourceWait } from './resource-waits.ts';
 import { awaitsFirstStart, isNewResource, reportedActivity } from './routine-work.ts';
@@ -151,6 +153,8 @@ export interface ResourceAssessment {
   readonly causingChange?: CausingChange | undefined;
   /** How its client probe contradicts its resources, if it does. */
   readonly probe?: ProbeComparison;
+  /** Present if it runs in part, and the stop of its other parts is why it does not answer its client probe. */
+  readonly silencingStop?: SilencingStop;
   /** Why its resources are down, if it is up only because it answers its probe. */
   readonly fault?: ServiceHealth & { readonly is: 'down' };
 }
@@ -171,8 +175,9 @@ export function assessServices(
   const justStopped = new Set(state.transition.stopped.map(({ resource }) => resource));
   const healthOf = (
     id: string,
-    { health, isCritical, stopped, unplannedOutage, nodes, probe }: ResourceAssessment,
+    { health, isCritical, stopped, unplannedOutage, nodes, probe, silencingStop }: ResourceAssessment,
   ): ServiceHealth => {
+    if (silencingStop) return { is: 'stopped', stop: { causeSeq: silencingStop.causeSeq } };
     // An outage lasts until the service answers, which may be later than the end of its start.
     if (health.is === 'up' && awaitsResponse(view, id)) return { is: 'unknown', isRecovering: true };
     if (health.is === 'up')
@@ -270,7 +275,14 @@ export function assessResources(view: ServiceView, model: ClusterModel): Readonl
     services.map(({ id, resources }) => [id, resources.flatMap((each) => primitiveOf(configuration, each) ?? [])]),
   );
   const all = new Map([...tops].map(([id, members]) => [id, assess(id, included.get(id) ?? members)]));
-  for (const [id, assessment] of all) if (probed.has(id)) all.set(id, withProbe(view, id, assessment, placesOf(id)));
+  for (const { id, parts } of services) {
+    const own = probed.has(id) && all.get(id);
+    if (!own) continue;
+    const stopped = parts
+      .flatMap((part) => tops.get(part) ?? [])
+      .filter(({ primitive }) => stops.get(primitive.id)?.isRetired === false);
+    all.set(id, withProbe(view, id, own, placesOf(id), stopped));
+  }
   for (const [id, own] of all) {
     const isProven =
       isUnmonitored(own.health) && usersOf.get(id)?.some((user) => probeResultOf(state, user) === 'answered');
@@ -313,9 +325,10 @@ function withProbe(
   id: string,
   assessment: ResourceAssessment,
   places: readonly string[],
+  stoppedParts: readonly PlacedPrimitive[],
 ): ResourceAssessment {
   const { state } = view;
-  const { health, stopped } = assessment;
+  const { health } = assessment;
   const [node] = places;
   // A response proves nothing about a service that runs nowhere: another host may have its address.
   if (node === undefined || health.is === 'stopped') return assessment;
@@ -325,14 +338,18 @@ function withProbe(
   if (health.is === 'unknown') {
     // Without a monitor, the probe is all that the cluster knows.
     const isProbed = isUnmonitored(health) && probeResultOf(state, id) !== null;
-    return isProbed ? withProbe(view, id, { ...assessment, health: { is: 'up', node } }, places) : assessment;
+    return isProbed
+      ? withProbe(view, id, { ...assessment, health: { is: 'up', node } }, places, stoppedParts)
+      : assessment;
   }
   const probe = compareProbes(state, id, health.is !== 'down', places);
   if (probe === null) return assessment;
+  const silencingStop = probe.finding === 'unanswered' && stopBeforeSilence(view, id, stoppedParts);
+  if (silencingStop) return { ...assessment, silencingStop };
   if (!probe.isConfirmed || (probe.finding !== 'served' && probe.answeredOn.length > 0))
     return { ...assessment, probe };
   if (health.is === 'down') return asServed({ ...assessment, probe }, places);
-  const isSudden = health.is === 'up' && stopped.size === 0;
+  const isSudden = health.is === 'up';
   const sinceMs = unansweredSinceMs(state, id) ?? view.clusterMs;
   // A quick restart opens no incident, because the DC reviews no service between its steps.
   const requestSeq = requestBeforeSilence(view, id, sinceMs);

@@ -47,6 +47,12 @@ export type StoredEntry = Omit<JournalEntry, 'message' | 'code' | 'parameters'> 
 
 const TEMPLATES = new Map<string, Template<never>>(CATALOG_PARTS.flatMap((part) => Object.entries(part)));
 
+/** Whether a stored event has this code, and so its parameters. */
+export const hasEventCode = <Code extends ClusterEvent['code']>(
+  entry: StoredEntry,
+  code: Code,
+): entry is StoredEntry & Extract<ClusterEvent, { code: Code }> => entry.code === code;
+
 /** Returns the kind of an event. Throws if the code is unknown. */
 export function kindOf({ code }: ClusterEvent): JournalKind {
   const template = TEMPLATES.get(code);

@@ -33,6 +33,12 @@ export function describeRequester({ by, reason }: Requester): string {
   return reason === '' ? user : t`${user}: ${quoted(reason)}`;
 }
 
+export function describeRequest({ by, reason, at }: Requester & { readonly at: string }): string {
+  if (by === BY_CONFIGURATION) return t`It is set in the configuration.`;
+  const time = `${at.slice(0, 10)} ${at.slice(11, 16)} UTC`;
+  return reason === '' ? t`Requested by ${by} at ${time}.` : t`Requested by ${by} at ${time}: ${quoted(reason)}`;
+}
+
 /** The text parameters of a phrase, by name. */
 export type With<Name extends string> = Record<Name, string>;
 

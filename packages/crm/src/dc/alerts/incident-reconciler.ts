@@ -9,6 +9,7 @@ import { isSupporting, namesInState, placedPrimitives, serviceLayout } from '@ny
 import type { HealthProblem } from '@nyx/contract';
 import type { ClusterModel, Schedule } from '@nyx/scheduler';
 import type { Effects } from '../../effects.ts';
+import { returnWaitOf } from '../../health/return-wait.ts';
 import { assessResources, assessServices, type ServiceView } from '../../health/services.ts';
 import { holdersIn, recordsSuccessors, successorsOf, takeoverGap } from '../../health/takeover.ts';
 import type { Environment } from '../../replicated/apply/context.ts';
@@ -137,7 +138,9 @@ export class IncidentReconciler {
       periodOf: (incident) => measured(view, incident).period,
       isFinalReview: areAllMembersLeaving(state) && !hasStopsLeft(state, plan),
     });
-    const nextMs = Math.min(review.nextReviewMs ?? Infinity, ...waitsMs);
+    // No message marks the moment at which a host that is booting becomes overdue.
+    const returnsMs = state.nodes.flatMap((node) => returnWaitOf(view, node)?.leftMs ?? []);
+    const nextMs = Math.min(review.nextReviewMs ?? Infinity, ...waitsMs, ...returnsMs);
     effects.timers.push(
       nextMs === Infinity ? { type: 'cancel', id: REVIEW_TIMER } : { type: 'arm', id: REVIEW_TIMER, delayMs: nextMs },
     );

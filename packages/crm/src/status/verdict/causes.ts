@@ -6,7 +6,7 @@ import { absorbGaps, isEverywhere } from './gap-problems.ts';
 import type { HealthFacts } from './health-facts.ts';
 import { absorbOutages } from './outage-problems.ts';
 import { type About, about, isAbsence, isOn, isUnfit, ofKind, type Problem, withCode } from './problem.ts';
-import { absorbFailures, failsWithoutSecret, followsFailedLaunch } from './secret-problems.ts';
+import { absorbFailures, failsWithoutSecret, followsFailedLaunch, isMissingSecret } from './secret-problems.ts';
 
 type Selector<Selected extends Problem> = ((each: Problem) => each is Selected) | ((each: Problem) => boolean);
 
@@ -45,6 +45,10 @@ const sharesNode = (cause: Problem, { nodes = [] }: Problem): boolean => nodes.s
 const isOnPeer = (cause: Problem, effect: Problem): boolean => !sharesNode(cause, effect);
 /** A node that is unfit does not keep the others from taking over from it. */
 const limitsPeers = (cause: Problem, effect: Problem): boolean => !isUnfit(cause) || isOnPeer(cause, effect);
+const isAwayOnPurpose = ({ kind, subject, nextStep, severity }: Problem): boolean =>
+  kind === 'standby' || (subject.type === 'member' && nextStep === null && severity === undefined);
+const isOfGap = ({ failure }: Problem, { subject }: About<'gap'>): boolean =>
+  withoutNumber(failure?.resource ?? '') === subject.gap.failedResource;
 const limitsFailover = ({ kind, state }: Problem): boolean =>
   kind !== 'failover' && (state === 'maintenance' || state === 'no-redundancy');
 
@@ -90,22 +94,23 @@ const CAUSES: readonly Section[] = [
       row(withCode('NYX_CLUSTER_SETTINGS_PENDING'), gap('settings')),
       row(withCode('NYX_RING_WATCHDOG_FAILED'), gap('watchdog'), sharesNode),
       row(withCode('NYX_CLUSTER_HANDLER_NEEDS_PACEMAKER'), gap('handler'), isOnPeer),
-      row(ofKind('failure'), gap('failures'), (cause, effect) => {
-        const resource = withoutNumber(cause.failure?.resource ?? '');
-        return resource === effect.subject.gap.failedResource && isOnPeer(cause, effect);
-      }),
+      row(ofKind('failure'), gap('failures'), (cause, effect) => isOfGap(cause, effect) && isOnPeer(cause, effect)),
     ],
   },
   { rows: [row(about('gap'), about('single-node'))] },
   {
-    // A refused secret stays apart from its effects, as a matter of security.
     keep: (root, effect) => ({ ...effect, root }),
-    rows: [row(withCode('NYX_HOST_SECRET_WRITABLE'), () => true, failsWithoutSecret)],
+    rows: [
+      // A refused secret stays apart from its effects, as a matter of security.
+      row(withCode('NYX_HOST_SECRET_WRITABLE'), () => true, failsWithoutSecret),
+      // The missing redundancy stays visible, but no repair can bring back a replica whose node is away on purpose.
+      row(isAwayOnPurpose, about('claim'), (cause, claim) => claim.subject.isOnlyReplica && isOnPeer(cause, claim)),
+    ],
   },
-  { absorb: absorbFailures, rows: [row(withCode('NYX_HOST_SECRET_MISSING'), () => true, failsWithoutSecret)] },
+  { absorb: absorbFailures, rows: [row(isMissingSecret, () => true, failsWithoutSecret)] },
   {
     absorb: absorbFailures,
-    rows: [row(withCode('NYX_HOST_SECRET_MISSING'), ofKind('outage', 'resource', 'failover'), followsFailedLaunch)],
+    rows: [row(isMissingSecret, ofKind('outage', 'resource', 'failover'), followsFailedLaunch)],
   },
   // A node without a manager is the reason why services cannot be checked, and the headline names them.
   { rows: [row(isUnknown('node'), isUnknown('outage'))] },

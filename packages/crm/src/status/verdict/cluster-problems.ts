@@ -5,11 +5,13 @@ import type { FencingStatus, NodeStatus } from '@nyx/contract';
 import { draftOf, nextStepOf } from '@nyx/contract/problems';
 import { type NyxErrorCode, t } from '@nyx/foundation';
 import { remedyOfUnusableLink } from '../../member/ring-problems.ts';
+import { describeRequest } from '../../reporting/template.ts';
 import type { Rejection } from '../rejected-peers.ts';
 import type { HealthFacts } from './health-facts.ts';
 import { isOn, type Problem } from './problem.ts';
-import { describeRequest } from './resource-problems.ts';
 import { isMissingSecret } from './secret-problems.ts';
+
+type Wording = Pick<Problem, 'summary'> & Partial<Problem>;
 
 /** The warnings whose problem is more than a plain warning. */
 const WARNING_PROBLEMS: Readonly<Record<string, Partial<Problem>>> = {
@@ -130,10 +132,9 @@ function membershipProblems(facts: HealthFacts, warned: readonly Problem[]): rea
   }
   if (facts.isCurrent && configuration.version > 0) return [];
   // After each membership change, even the DC has no current state until the members have agreed again.
-  if (manager.state !== 'joining')
-    return [{ ...own, severity: 'unknown', summary: t`${seenBy} is synchronizing the cluster state`, nextStep: null }];
-  const summary = t`${seenBy} is joining the cluster.`;
-  return [{ ...own, severity: 'unknown', summary, causes: [manager.reason], nextStep: null }];
+  const waiting = { ...own, severity: 'unknown', nextStep: null } as const;
+  if (manager.state !== 'joining') return [{ ...waiting, summary: t`${seenBy} is synchronizing the cluster state` }];
+  return [{ ...waiting, summary: t`${seenBy} is joining the cluster.`, causes: [manager.reason] }];
 }
 
 /** A member is fenced for a reason that the operator does not know yet. For a lost node, the reason only explains the delay. */
@@ -141,7 +142,7 @@ function fencingProblem(
   { countdownFor, conditionOf }: HealthFacts,
   { name, pending }: NodeStatus,
   { state, reason }: FencingStatus['pending'][number],
-): Pick<Problem, 'summary'> & Partial<Problem> {
+): Wording {
   if (conditionOf(name) !== 'lost') return { summary: t`${name} must be fenced.`, causes: [reason, pending] };
   const countdown = countdownFor(name);
   const summary =
@@ -156,21 +157,17 @@ const uncheckedResources = ({ assessments }: HealthFacts): readonly string[] =>
   [...assessments].flatMap(([id, { health }]) => (health.is === 'unknown' ? id : []));
 
 /** The ring delivers no messages while it waits for a member, so no service can be recovered meanwhile. */
-const unresponsiveProblem = (facts: HealthFacts, name: string): Problem => ({
-  kind: 'node',
-  subject: { type: 'member', node: name },
+const unresponsiveProblem = (facts: HealthFacts, name: string): Wording => ({
   identity: ['unresponsive'],
   ...(uncheckedResources(facts).length > 0 ? { state: 'unknown', severity: 'unknown' } : { state: 'no-redundancy' }),
   summary: t`${name} is not responding.`,
   causes: [t`It may only be paused, so Nyx waits as long as the timing profile allows before it counts as lost.`],
   countdown: facts.countdownFor(name),
-  nextStep: null,
   services: facts.services.map(({ id }) => id),
-  nodes: [name],
 });
 
 /** The services on the node cannot be checked until its manager is back, and are no problem of their own. */
-function managerProblem(facts: HealthFacts, name: string): Pick<Problem, 'summary'> & Partial<Problem> {
+function managerProblem(facts: HealthFacts, name: string): Wording {
   const unchecked = uncheckedResources(facts);
   const countdown = facts.countdownFor(name);
   return {
@@ -198,24 +195,32 @@ function returnAdvice(facts: HealthFacts, { name, state }: NodeStatus): Pick<Pro
   return { nextStep: nextStepOf(text) };
 }
 
+function standbyProblem(node: string): Wording {
+  const text = t`When the work on it is finished, run: [[nyxctl unstandby ${node}]]`;
+  return {
+    kind: 'standby',
+    summary: t`${node} is in standby.`,
+    nextStep: nextStepOf(text, { type: 'unstandby', node }),
+  };
+}
+
 function nodeProblems(facts: HealthFacts, node: NodeStatus): readonly Problem[] {
   const { status, absenceOf, conditionOf } = facts;
   const { name, state, pending } = node;
-  const subject = { type: 'member', node: name } as const;
-  const about = {
-    kind: 'node',
-    subject,
-    identity: [state, absenceOf(name)],
-    nodes: [name],
-    causes: [pending],
-  } as const;
-  const absent = (summary: string): Problem => ({ ...about, summary, ...returnAdvice(facts, node) });
+  const member = { kind: 'node', subject: { type: 'member', node: name }, nodes: [name], nextStep: null } as const;
+  const about = { ...member, identity: [state, absenceOf(name)], causes: [pending] };
+  const request = node.standby ? facts.standbyRequestOf(name) : undefined;
+  const asked = request && describeRequest(request);
+  const standby: Problem = { ...about, ...standbyProblem(name), identity: [request?.at], causes: [asked] };
+  // The standby stays a problem during a reboot, so that its reason is shown and its acknowledgment lasts.
+  const passing = (wording: Wording): Problem[] => [...(asked ? [standby] : []), { ...about, ...wording }];
+  const causes = asked ? [pending, standby.summary, asked] : [pending];
+  const absent = (summary: string): Problem => ({ ...about, summary, causes, ...returnAdvice(facts, node) });
   const fencing = status.fencing.pending.find(({ target }) => target === name);
-  if (fencing) {
-    const wording = fencingProblem(facts, node, fencing);
-    return [{ ...about, kind: 'fencing', severity: 'critical', nextStep: null, ...wording }];
-  }
-  if (facts.unresponsive.includes(name)) return [unresponsiveProblem(facts, name)];
+  if (fencing) return [{ ...about, kind: 'fencing', severity: 'critical', ...fencingProblem(facts, node, fencing) }];
+  if (facts.unresponsive.includes(name)) return [{ ...about, ...unresponsiveProblem(facts, name) }];
+  const expected = facts.expectedReturnOf(name);
+  if (expected) return passing(expected);
   switch (state) {
     case 'lost':
     case 'fencing': {
@@ -233,21 +238,13 @@ function nodeProblems(facts: HealthFacts, node: NodeStatus): readonly Problem[] 
     case 'never-seen':
       return [absent(t`${name} has not been seen yet.`)];
     case 'joining':
-      if (conditionOf(name) === 'manager-gone') return [{ ...about, nextStep: null, ...managerProblem(facts, name) }];
-      return [{ ...about, summary: t`${name} is joining the cluster.`, nextStep: null }];
+      if (conditionOf(name) === 'manager-gone') return passing(managerProblem(facts, name));
+      return passing({ summary: t`${name} is joining the cluster.` });
     case 'standby':
-    case 'online': {
+    case 'online':
+      if (node.standby) return [{ ...standby, causes: [asked, pending] }];
       // A standby after a failure has its own warning.
-      if (!node.standby) return pending === null ? [] : [{ ...about, summary: pending, causes: [], nextStep: null }];
-      const nextStep = nextStepOf(t`When the work on it is finished, run: [[nyxctl unstandby ${name}]]`, {
-        type: 'unstandby',
-        node: name,
-      });
-      const summary = t`${name} is in standby.`;
-      const request = facts.standbyRequestOf(name);
-      const causes = [request && describeRequest(request), pending];
-      return [{ ...about, kind: 'standby', identity: [request?.at], summary, causes, nextStep }];
-    }
+      return pending === null ? [] : passing({ summary: pending, causes: [] });
   }
 }
 

@@ -32,6 +32,7 @@ import { probeResultOf } from '../../replicated/state/probe-results.ts';
 import { retriesOf } from '../../replicated/state/retries.ts';
 import { clusterModel } from '../../scheduling/cluster-model.ts';
 import { attemptFor, countdownFor } from '../countdowns.ts';
+import { expectedReturnOf } from '../expected-returns.ts';
 import { rejectionOf } from '../rejected-peers.ts';
 import { replicaStartAdvice } from '../replica-status.ts';
 import { runningPeerAdvice, runningPeerSteps } from '../running-peers.ts';
@@ -112,6 +113,7 @@ function nodeFacts(input: StatusInput) {
     /** Whether the node's `nyxd` is a member of this ring, with or without a manager. */
     isInRing: (node: string) => input.membership?.configuration.members.some(({ name }) => name === node) ?? false,
     countdownFor: (node: string) => countdownFor(input, node),
+    expectedReturnOf: (node: string) => expectedReturnOf(input, node),
     standbyRequestOf: (node: string) => state.committed.attributes[node]?.request,
   };
 }

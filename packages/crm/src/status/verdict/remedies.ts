@@ -16,7 +16,7 @@ type Remedy = Pick<Problem, 'nextStep' | 'details'>;
 /** The first choice that applies wins. A problem that Nyx is handling gets no step. */
 export function remedyOf(facts: HealthFacts, problem: Problem): Remedy {
   const { root, nextStep: own } = problem;
-  if (root) return { nextStep: nextStepOf(solveFirst(root)) };
+  if (root) return { nextStep: root.nextStep && nextStepOf(solveFirst(root)) };
   if (!own) return { nextStep: null };
   const remedy = runningPeerRemedy(facts, problem, own);
   return remedy ?? { nextStep: rebuildStep(facts, problem) ?? primaryFirstStep(facts, problem, own) ?? own };

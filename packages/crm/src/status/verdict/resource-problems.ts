@@ -3,8 +3,9 @@
 import { SCORE_INFINITY, withoutNumber } from '@nyx/config';
 import { BY_CONFIGURATION, type Override, type ResourceStatus } from '@nyx/contract';
 import { nextStepOf } from '@nyx/contract/problems';
-import { joinSentences, listed, quoted, t } from '@nyx/foundation';
+import { joinSentences, listed, t } from '@nyx/foundation';
 import { describeOutageCause } from '../../reporting/service-events.ts';
+import { describeRequest } from '../../reporting/template.ts';
 import { redundancyAdvice } from '../replica-status.ts';
 import type { HealthFacts } from './health-facts.ts';
 import { cleanupStep, explainStep } from './outage-problems.ts';
@@ -22,23 +23,19 @@ export const resourceProblems = (facts: HealthFacts): readonly Problem[] =>
       ]
     : [];
 
-export function describeRequest({ by, reason, at }: Pick<Override, 'by' | 'reason' | 'at'>): string {
-  if (by === BY_CONFIGURATION) return t`It is set in the configuration.`;
-  const time = `${at.slice(0, 10)} ${at.slice(11, 16)} UTC`;
-  return reason === '' ? t`Requested by ${by} at ${time}.` : t`Requested by ${by} at ${time}: ${quoted(reason)}`;
-}
-
 const OVERRIDE_PROBLEMS: Record<Override['kind'], (facts: HealthFacts, override: Override) => Problem> = {
   stop({ servicesWith, assessments }, override) {
     const resource = override.resource ?? '';
     const services = servicesWith([resource]);
+    const silent = services.filter((id) => assessments.get(id)?.silencingStop);
+    const effect = silent.length > 0 ? t`Clients of ${listed(silent)} get no response while it is stopped.` : null;
     return {
       kind: 'stop',
       subject: { type: 'resources', resources: [resource] },
       identity: [resource, override.at],
       state: services.some((id) => assessments.get(id)?.health.is === 'stopped') ? 'stopped' : 'degraded',
       summary: t`${resource} was stopped by ${override.by}.`,
-      causes: [describeRequest(override)],
+      causes: [describeRequest(override), effect],
       nextStep: nextStepOf(t`To start it, run: [[nyxctl start ${resource}]]`, { type: 'start', resource }),
       services,
     };
@@ -76,7 +73,7 @@ const OVERRIDE_PROBLEMS: Record<Override['kind'], (facts: HealthFacts, override:
       (isRunning ? null : t`Start the replica on ${node}.`);
     return {
       kind: 'data',
-      subject: { type: 'resources', resources: [resource] },
+      subject: { type: 'claim', resource, isOnlyReplica: isRunning && copies.length === 1 && !isUnforced && !recovery },
       identity: [resource, claim.at],
       state: 'no-redundancy',
       summary: isUnforced
