@@ -140,11 +140,29 @@ describe('the status screen', () => {
     await expect(stdout).toMatchFileSnapshot(`golden/status-${name}.txt`);
   });
 
-  it('moves resources and remedies to the top of a short screen without dropping any line', () => {
-    const styles = { good: String, warn: String, bad: String, dim: String, bold: String };
-    const linesIn = (rows?: number) => statusScreen(statuses.lostUnfencedStatus(), { columns: 80, styles }, rows);
-    expect(linesIn(23).slice(0, 22).join(' ')).toMatch(/→.*Resources.*res_nginx/);
-    expect(linesIn(23).toSorted()).toEqual(linesIn().toSorted());
+  it.each(Object.entries(statuses))('%s says each problem once, also on a screen that scrolls', (_, make) => {
+    const status = make();
+    for (const rows of [Infinity, 5]) {
+      const screen = withoutCommandMarks(statusScreen(status, { ...WIDE, columns: 1000 }, rows).join('\n'));
+      for (const { summary } of status.verdict.problems) expect(screen.split(summary)).toHaveLength(2);
+    }
+  });
+
+  it('fits four healthy services with their volumes and a witness into 24 lines, with the services first', () => {
+    const status = statuses.witnessStatus();
+    const names = ['site', 'mail', 'files', 'wiki'];
+    const copies = statuses.replicasDifferStatus().replicas.map((copy) => ({ ...copy, differingKib: 0 }));
+    const lines = statusScreen(
+      {
+        ...status,
+        services: names.flatMap((id) => status.services.map((service) => ({ ...service, id }))),
+        resources: names.flatMap((group) => status.resources.map((each) => ({ ...each, id: group + each.id, group }))),
+        replicas: names.flatMap((name) => copies.map((copy) => ({ ...copy, resource: `${name}-data` }))),
+      },
+      { ...WIDE, columns: 80 },
+    );
+    expect(lines.length).toBeLessThan(24);
+    expect(lines.join('\n')).toMatch(/Services.*site.*mail.*files.*wiki.*Nodes.*Quorum/s);
   });
 
   it.each([

@@ -11,8 +11,7 @@ import type { Command, CommandContext } from '../command.ts';
 import { statusOfRing } from '../connection/ring-fallback.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { onScreen, paint, rowsOf } from '../screens/repaint.ts';
-import { shortStatusScreen, statusScreen, withFooter } from '../screens/status-screen.ts';
-import { heightOf } from '../screens/text.ts';
+import { shortStatusScreen, statusScreen } from '../screens/status-screen.ts';
 import { verdictSummary } from '../screens/verdict-lines.ts';
 import { reportCheck } from '../terminal/monitoring-plugin.ts';
 
@@ -47,7 +46,7 @@ export const status: Command = {
   argumentsUsage: '',
   options: {
     short: { help: 'Show only the problems and one line for each service' },
-    details: { help: 'Show the details of each problem, and every resource of a large cluster' },
+    details: { help: 'Show the details of each problem, and every resource' },
     watch: { help: 'Refresh continuously until Ctrl-C' },
     check: { help: 'Print one line and report the health in the exit code' },
   },
@@ -71,11 +70,8 @@ export const status: Command = {
     if (options.has('watch')) return watchStatus(context, options.has('json'), () => readStatus(context), screen);
     const { terminal } = context;
     const view = await readStatus(context);
-    const plain = screen(view, terminal);
-    const fits = heightOf(plain, terminal.columns) <= rowsOf(terminal);
-    const lines = fits ? plain : withFooter(view, terminal, (each) => screen(each, terminal));
     context.result(view);
-    for (const line of lines) terminal.print(line);
+    for (const line of screen(view, terminal, rowsOf(terminal))) terminal.print(line);
     return EXIT.done;
   },
 };
@@ -94,7 +90,7 @@ async function watchStatus(
 ): Promise<ExitCode> {
   const { signal, terminal } = context;
   const draw = (status: StatusView): void =>
-    asJson ? context.emit(status) : paint(terminal, screen(status, terminal, rowsOf(terminal)));
+    asJson ? context.emit(status) : paint(terminal, screen(status, terminal));
   const first = await readStatus();
   return onScreen(terminal, asJson, async () => {
     draw(first);

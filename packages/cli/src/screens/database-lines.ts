@@ -32,20 +32,19 @@ export function copyWords({ state, rebuild, lagMs, error }: DatabaseCopyStatus):
   return hasLag ? `${words}, ${formatDuration(lagMs)} behind` : words;
 }
 
-/** Returns the line about the replica of `resource`, or nothing unless that is a database with a primary on record. */
-export function replicaLines(
-  { databases = [] }: StatusView,
-  resource: string,
-  columns: number,
-  styles: Styles,
-): string[] {
-  const database = databases.find((each) => each.resource === resource);
-  if (!database?.primary) return [];
-  return database.copies
-    .filter(({ node, state }) => node !== database.primary && state !== 'primary')
-    .flatMap((copy) =>
-      hangingText('    ', `replica on ${copy.node}: ${copyWords(copy)}`, columns).map(
-        copy.state === 'current' ? styles.dim : styles.warn,
-      ),
-    );
+/** Returns no copy unless `resource` is a database with a primary on record. */
+function replicasOf({ databases = [] }: StatusView, resource: string): readonly DatabaseCopyStatus[] {
+  const { primary, copies = [] } = databases.find((each) => each.resource === resource) ?? {};
+  return primary ? copies.filter(({ node, state }) => node !== primary && state !== 'primary') : [];
 }
+
+/** Describes the replica of `resource` in the line of its service, which has no room for an error. */
+export const replicaWords = (status: StatusView, resource: string): string[] =>
+  replicasOf(status, resource).map(({ node, state }) => `replica on ${node}: ${state.replace('-', ' ')}`);
+
+export const replicaLines = (status: StatusView, resource: string, columns: number, styles: Styles): string[] =>
+  replicasOf(status, resource).flatMap((copy) =>
+    hangingText('    ', `replica on ${copy.node}: ${copyWords(copy)}`, columns).map(
+      copy.state === 'current' ? styles.dim : styles.warn,
+    ),
+  );

@@ -1,7 +1,4 @@
-/**
- * Formats the summary section of the status screen, between the headline and the nodes: quorum, DC, configuration and
- * fencing.
- */
+/** Formats the last section of the status screen: quorum, configuration, replicated data, witness and fencing. */
 
 import type { StatusView } from '@nyx/contract';
 import { describeDuration, listed, listedInFull, printable, printableMessage } from '@nyx/foundation';
@@ -68,16 +65,16 @@ function fencingFacts(status: StatusView, { columns, styles, showsDetails }: Scr
   return lines;
 }
 
-function witnessFacts(status: StatusView, columns: number, styles: Styles): string[] {
+function witnessFacts(status: StatusView, { columns, styles, showsDetails }: ScreenOptions): string[] {
   const { witness, quorum } = status;
   if (!witness) return [];
   const { state, reason, url, nodes } = witness;
-  const isExplained = quorum.reason === reason || isInProblems(status, reason);
+  const isExplained = (state === 'ready' && !showsDetails) || quorum.reason === reason || isInProblems(status, reason);
   const text = `${state} (${printable(url)})${isExplained ? '' : `: ${printableMessage(reason)}`}`;
   const style = state === 'ready' ? undefined : state === 'blocked' ? styles.bad : styles.warn;
   const watched = nodes.filter(({ watchdog }) => watchdog);
   const watchdogs = [...Map.groupBy(watched, watchdogText)].map(
-    ([words, having]) => `${words} on ${listed(having.map(({ name }) => name))}`,
+    ([words, having]) => `${words} on ${having.length > 1 ? 'both nodes' : listed(having.map(({ name }) => name))}`,
   );
   return [
     ...fact('Witness', text, columns, styles, style),
@@ -98,9 +95,9 @@ function quorumText(status: StatusView): string {
   return `${quorate ? 'quorate' : 'NOT QUORATE'}: ${printableMessage(reason)}${wait}`;
 }
 
-/** Formats the state of each DRBD volume: which replicas are up to date and which are not. */
+/** Formats the state of each DRBD volume: which replicas are up to date and which are not. Equal volumes share a line. */
 function replicaFacts({ replicas }: StatusView, columns: number, styles: Styles): string[] {
-  return [...Map.groupBy(replicas, ({ resource }) => resource)].flatMap(([resource, all]) => {
+  const volumes = [...Map.groupBy(replicas, ({ resource }) => resource)].map(([resource, all]) => {
     const kinds = [...Map.groupBy(all, replicaPhrase)].map(
       ([phrase, of]) => `${phrase} ${listedInFull(of.map(nodeAndShare))}`,
     );
@@ -112,7 +109,11 @@ function replicaFacts({ replicas }: StatusView, columns: number, styles: Styles)
     if (all.some(({ paused }) => paused)) kinds.push('paused');
     if (all.some(({ verifying }) => verifying)) kinds.push('verifying (keep both nodes running until it ends)');
     const isWhole = isUpToDate && differingKib === 0;
-    return fact('Data', `${resource}: ${kinds.join('; ')}`, columns, styles, isWhole ? undefined : styles.warn);
+    return { resource, isWhole, text: kinds.join('; ') };
+  });
+  return [...Map.groupBy(volumes, ({ text }) => text)].flatMap(([text, alike]) => {
+    const style = alike.every(({ isWhole }) => isWhole) ? undefined : styles.warn;
+    return fact('Data', `${alike.map(({ resource }) => resource).join(', ')}: ${text}`, columns, styles, style);
   });
 }
 
@@ -143,19 +144,14 @@ export function factLines(status: StatusView, options: ScreenOptions): string[] 
   const { version } = status.configuration;
   const release = commonVersion(status);
   const configuration = version === 0 ? 'cluster not created yet' : `version ${version}`;
+  const versions = release === null ? configuration : `${configuration}, Nyx ${printable(release)}`;
   return [
     ...lines,
-    ...fact(
-      'DC',
-      status.dc === null ? 'none' : `${status.dc} (schedules the resources)`,
-      columns,
-      styles,
-      status.dc === null ? styles.warn : undefined,
-    ),
-    ...fact('Config', configuration, columns, styles, version === 0 ? styles.warn : undefined),
-    ...(release === null ? [] : fact('Nyx', printable(release), columns, styles)),
+    // The list of nodes marks the DC.
+    ...(status.dc === null ? fact('DC', 'none', columns, styles, styles.warn) : []),
+    ...fact('Config', versions, columns, styles, version === 0 ? styles.warn : undefined),
     ...replicaFacts(status, columns, styles),
-    ...witnessFacts(status, columns, styles),
+    ...witnessFacts(status, options),
     // Until the cluster exists, the status knows nothing of the devices in this node's file.
     ...(version === 0 ? [] : fencingFacts(status, options)),
   ];

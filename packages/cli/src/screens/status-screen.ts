@@ -1,10 +1,10 @@
 /**
- * Formats the status screen: the verdict and its problems, and then the details. The details do not repeat what a
- * problem says.
+ * Formats the status screen: the verdict and its problems, the services, and then the nodes and the cluster. The details do
+ * not repeat what a problem says.
  */
 
 import { describeOcfExit } from '@nyx/agents/contract';
-import type { StatusView } from '@nyx/contract';
+import type { HealthProblem, StatusView } from '@nyx/contract';
 import { marked, printable, withoutArrows } from '@nyx/foundation';
 import type { Styles } from '../terminal/terminal.ts';
 import { factLines } from './facts.ts';
@@ -16,6 +16,8 @@ import { healthProblemLines, isInProblems, serviceLines, verdictLines } from './
 
 /** With more resources, the screen has one line for each service instead. */
 const RESOURCES_SHOWN_MAX = 16;
+/** The same applies if a healthy status would not leave a line for the prompt on a terminal of 24 lines. */
+const HEALTHY_LINES_MAX = 23;
 
 const section = (title: string, lines: readonly string[], styles: Styles): string[] =>
   lines.length === 0 ? [] : ['', styles.bold(title), ...lines];
@@ -43,68 +45,83 @@ function failureLines(status: StatusView, { columns, styles }: ScreenOptions): s
 const detailsHint = ({ styles }: ScreenOptions): string =>
   styles.dim(marked`  For details, run: [[nyxctl status --details]]`);
 
-function verdictWithProblems(status: StatusView, options: ScreenOptions): string[] {
-  const { columns, styles, showsDetails } = options;
+function problemLines(status: StatusView, problems: readonly HealthProblem[], options: ScreenOptions): string[] {
+  const lines = problems.flatMap((each) => healthProblemLines(withoutHeadline(status, each), status.at, options));
+  return !options.showsDetails && problems.some(({ details }) => details) ? [...lines, detailsHint(options)] : lines;
+}
+
+/** If the headline ends with the summary of the first problem, that problem begins with its cause. */
+function withoutHeadline({ verdict }: StatusView, problem: HealthProblem): HealthProblem {
+  const { summary, cause, acknowledgment } = problem;
+  const isSaid = problem === verdict.problems[0] && ` ${verdict.headline}`.endsWith(` ${summary}`);
+  return isSaid && cause !== null && acknowledgment === null ? { ...problem, summary: cause, cause: null } : problem;
+}
+
+const headLines = (status: StatusView, options: ScreenOptions): string[] => [
+  ...verdictLines(status, options.columns, options.styles),
+  ...section('Problems', problemLines(status, status.verdict.problems, options), options.styles),
+];
+
+/**
+ * Puts the verdict above the rest. If the top would scroll out of `rows`, the screen ends with the verdict, the worst problem
+ * and the first advice instead, and begins with the other problems.
+ */
+function withVerdict(status: StatusView, options: ScreenOptions, rest: readonly string[], rows: number): string[] {
+  const { columns, styles } = options;
+  const fold = (line: string): string[] => foldLine(line, columns);
+  const plain = [...headLines(status, options), ...rest].flatMap(fold);
+  if (heightOf(plain, columns) <= rows) return plain;
   const { problems } = status.verdict;
-  const lines = problems.flatMap((each) => healthProblemLines(each, status.at, options));
-  if (!showsDetails && problems.some(({ details }) => details)) lines.push(detailsHint(options));
-  return [...verdictLines(status, columns, styles), ...section('Problems', lines, styles)];
+  const open = problems.filter(({ acknowledgment }) => acknowledgment === null);
+  const advised = open.find(({ nextStep, countdown }) => nextStep || countdown);
+  const last = open.filter((each, index) => index === 0 || each === advised);
+  const others = problems.filter((each) => !last.includes(each));
+  const more = open.length - last.length;
+  return [
+    ...section('Problems', problemLines(status, others, options), styles),
+    ...rest,
+    '',
+    ...verdictLines(status, columns, styles),
+    ...problemLines(status, last, options),
+    ...(more > 0 ? [styles.dim(`  See above for ${counted(more, 'more problem')}.`)] : []),
+  ]
+    .slice(1)
+    .flatMap(fold);
 }
 
 /** Returns the short form of the screen, which has one line for each service and summarizes the nodes. */
-export function shortStatusScreen(status: StatusView, options: ScreenOptions): string[] {
+export function shortStatusScreen(status: StatusView, options: ScreenOptions, rows = Infinity): string[] {
   const { columns, styles } = options;
-  return [
-    ...verdictWithProblems(status, options),
+  const rest = [
     ...section('Services', serviceLines(status, columns, styles), styles),
     ...section('Nodes', nodesSummary(status, styles), styles),
-  ].flatMap((line) => foldLine(line, columns));
-}
-
-/** Returns the lines of the screen, without line endings. If they do not fit in `rows`, the resources come first. */
-export function statusScreen(status: StatusView, options: ScreenOptions, rows = Number.POSITIVE_INFINITY): string[] {
-  const { columns, styles } = options;
-  const fold = (line: string): string[] => foldLine(line, columns);
-  const head = verdictWithProblems(status, options).flatMap(fold);
-  const cluster = [
-    '',
-    ...factLines(status, options),
-    ...section('Nodes', nodesLines(status, columns, styles), styles),
-  ].flatMap(fold);
-  const isSummarized = !options.showsDetails && status.resources.length > RESOURCES_SHOWN_MAX;
-  const services = [
-    ...(isSummarized
-      ? section('Services', [...serviceLines(status, columns, styles), detailsHint(options)], styles)
-      : section('Resources', resourcesLines(status, options), styles)),
-    ...section('Failures', failureLines(status, options), styles),
-  ].flatMap(fold);
-  const fits = heightOf([...head, ...cluster, ...services], columns) <= rows;
-  return [...head, ...(fits ? [...cluster, ...services] : [...services, ...cluster])];
-}
-
-/**
- * Returns the lines of a screen whose top scrolls out of view. They end with the headline, the worst problem and the first
- * advice. That advice appears only there, so that a command is not offered twice.
- */
-export function withFooter(
-  status: StatusView,
-  options: ScreenOptions,
-  screen: (status: StatusView) => string[],
-): string[] {
-  const { columns, styles } = options;
-  const { verdict } = status;
-  const open = verdict.problems.filter(({ acknowledgment }) => acknowledgment === null);
-  const advised = open.find(({ nextStep, countdown }) => nextStep || countdown);
-  const shown = open.filter((each, index) => index === 0 || each === advised);
-  const others = open.length - shown.length;
-  const problems = verdict.problems.map((each) =>
-    each === advised ? { ...each, nextStep: null, countdown: null } : each,
-  );
-  return [
-    ...screen({ ...status, verdict: { ...verdict, problems } }),
-    '',
-    ...verdictLines(status, columns, styles).slice(0, 1),
-    ...shown.flatMap((each) => healthProblemLines(each, status.at, options)),
-    ...(others > 0 ? [styles.dim(`  See above for ${counted(others, 'more problem')}.`)] : []),
   ];
+  return withVerdict(status, options, rest, rows);
+}
+
+/** Returns the lines of the screen, without line endings. `rows` is the height of a terminal that scrolls. */
+export function statusScreen(status: StatusView, options: ScreenOptions, rows = Infinity): string[] {
+  const { columns, styles } = options;
+  const hint = styles.dim(marked`  For each resource, run: [[nyxctl status --details]]`);
+  const services = isSummarized(status, options)
+    ? section('Services', [...serviceLines(status, columns, styles), hint], styles)
+    : section('Resources', resourcesLines(status, options), styles);
+  return withVerdict(status, options, [...services, ...clusterLines(status, options)], rows);
+}
+
+const clusterLines = (status: StatusView, options: ScreenOptions): string[] => [
+  ...section('Failures', failureLines(status, options), options.styles),
+  ...section('Nodes', nodesLines(status, options.columns, options.styles), options.styles),
+  '',
+  ...factLines(status, options),
+];
+
+/** The height is measured at 80 columns, so that the content does not depend on the terminal. */
+function isSummarized(status: StatusView, { showsDetails, styles }: ScreenOptions): boolean {
+  if (showsDetails) return false;
+  if (status.resources.length > RESOURCES_SHOWN_MAX) return true;
+  if (status.verdict.problems.length > 0) return false;
+  const standard = { columns: 80, styles };
+  const rest = [...section('Resources', resourcesLines(status, standard), styles), ...clusterLines(status, standard)];
+  return heightOf(withVerdict(status, standard, rest, Infinity), standard.columns) > HEALTHY_LINES_MAX;
 }

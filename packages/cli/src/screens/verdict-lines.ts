@@ -4,6 +4,7 @@ import type { HealthProblem, HealthSeverity, HealthState, ServiceStatus, StatusV
 import { needsAdministrator } from '@nyx/contract/problem-kinds';
 import { instructionsOf, marked, printable, printableMessage, quoted, stepsOf, withoutArrows } from '@nyx/foundation';
 import type { Styles } from '../terminal/terminal.ts';
+import { replicaWords } from './database-lines.ts';
 import { FAIL_COUNT_INFINITY } from './resource-lines.ts';
 import type { ScreenOptions } from './screen-options.ts';
 import { columnWidth, counted, hangingText, momentNear, timeOfDay, widest } from './text.ts';
@@ -111,7 +112,9 @@ export function serviceLines(status: StatusView, columns: number, styles: Styles
     const { id, state, severity, failCount } = service;
     const [mark, style] = severity === 'ok' && state !== 'healthy' ? (['○', 'dim'] as const) : LOOKS[severity];
     const failures = failCount > 0 ? `fail count ${failCount >= FAIL_COUNT_INFINITY ? 'INFINITY' : failCount}` : '';
-    const rest = [placeWords(service, status), failures].filter((text) => text !== '').join(', ');
+    const rest = [placeWords(service, status), ...replicaWords(status, id), failures]
+      .filter((text) => text !== '')
+      .join(', ');
     const words = stateWords(state).padEnd(id.length > idWidth || rest === '' ? 0 : stateWidth);
     return `  ${styles[style](mark)} ${id.padEnd(idWidth)}  ${styles[style](words)}  ${rest}`.trimEnd();
   });
