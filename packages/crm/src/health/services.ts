@@ -73,9 +73,9 @@ import {
   msSinceLastHealthy,
   msSinceLastHeard,
   requestBeforeSilence,
-  wentDownUnmonitored,
   type SilencingStop,
   stopBeforeSilence,
+  wentDownUnmonitored,
 } from './outage-evidence.ts';
 import { resourceWait } from './resource-waits.ts';
 import { awaitsFirstStart, isNewResource, reportedActivity } from './routine-work.ts';

@@ -6,7 +6,6 @@ import { reportingOf } from '../replicated/reporting/journal.ts';
 import type { ClusterState } from '../replicated/state/cluster-state.ts';
 import { isoTime } from '../replicated/state/writer.ts';
 import { messageOf, renderEntry, type StoredEntry, withActualTime } from '../reporting/catalog.ts';
-import { conditionHolds } from './conditions.ts';
 import { type EventGroup, groupEvents } from './event-groups.ts';
 import {
   eventLevel,
@@ -107,7 +106,7 @@ function grouped({ state, configuration }: Source, saved: Saved): readonly Group
 }
 
 const isOngoing = ({ state, configuration }: Source, { group, outage }: Grouped): boolean =>
-  outage?.endedAt === null || [...group.open].some((key) => conditionHolds(key, state, configuration));
+  outage?.endedAt === null || group.open.values().some((holds) => holds(state, configuration));
 
 function summaryOf(source: Source, incident: Grouped): Incident {
   const { group, events, outage, level } = incident;

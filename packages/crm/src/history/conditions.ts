@@ -14,13 +14,18 @@ import { isClusterRestart, namedIn } from './event-subjects.ts';
 
 /** How an event relates to a condition. */
 export interface ConditionTie {
-  /** The kind of the condition and its subjects, separated by spaces. */
+  /** Identifies the condition by its kind and its subjects. */
   readonly key: string;
   /** `mentions` lets later events find the incident without keeping it open. `follows` only joins the incident. */
   readonly effect: 'begins' | 'ends' | 'mentions' | 'follows';
   /** Unless the condition holds, the event joins its incident only this long after the last event about it. */
   readonly withinMs: number;
+  /** Present if the event begins the condition. */
+  readonly holds?: Holds;
 }
+
+/** Whether a condition whose end was not logged still holds. Its node may have been removed or restarted since. */
+export type Holds = (state: ClusterState, configuration: ClusterConfiguration | null) => boolean;
 
 /** A fault that returns within this time is flapping, and continues its incident. */
 const FLAPPING_MS = 600_000;
@@ -31,21 +36,50 @@ const AFTERMATH_MS = 120_000;
 const LINK_NUMBERS = [0, 1, 2, 3, 4, 5, 6, 7];
 const MEMBERSHIP = 'membership';
 
-const tie = (effect: ConditionTie['effect'], key: string, withinMs = 0): ConditionTie => ({ key, effect, withinMs });
-const flapping = (key: string, isOver: boolean): ConditionTie => tie(isOver ? 'ends' : 'begins', key, FLAPPING_MS);
+const tie = (effect: 'ends' | 'mentions' | 'follows', key: string, withinMs = 0): ConditionTie => ({
+  key,
+  effect,
+  withinMs,
+});
+const flapping = (key: string, isOver: boolean, holds: Holds): ConditionTie =>
+  isOver ? tie('ends', key, FLAPPING_MS) : { key, effect: 'begins', withinMs: FLAPPING_MS, holds };
+
+const isAway =
+  (node: string): Holds =>
+  (state, configuration) =>
+    configuration?.nodes.some(({ name }) => name === node) === true && !isNodeOnline(state, node);
+
+const hasLink =
+  (nodes: readonly string[], link: number): Holds =>
+  (_, configuration) =>
+    !configuration ||
+    nodes.every((node) => configuration.nodes.some(({ name, links }) => name === node && link < links.length));
+
+const hasFaultyReplica =
+  (node: string, volume: unknown): Holds =>
+  (state) =>
+    (findNode(state, node)?.replicas ?? []).some(
+      ({ name, disk, connection }) => name === volume && (disk !== 'UpToDate' || connection === 'StandAlone'),
+    );
+
+const cannotLaunch =
+  (node: string, resource: string | null): Holds =>
+  ({ instances }) =>
+    instances.some((each) => each.node === node && each.resource === resource && each.launchFailure);
 
 /** Returns the two nodes of a link event, sorted by name. */
 export const linkEnds = ({ by, node }: StoredEntry): string[] => [by, node ?? ''].sort();
 
 const absenceTies = ({ node }: StoredEntry): readonly ConditionTie[] => [
-  tie('begins', `node ${node}`),
+  { key: `node ${node}`, effect: 'begins', withinMs: 0, holds: isAway(node ?? '') },
   tie('follows', `removal ${node}`, FLAPPING_MS),
   tie('mentions', MEMBERSHIP),
 ];
 
 /** Returns the ties of an event, the strongest first. */
 export function conditionTies(entry: StoredEntry): readonly ConditionTie[] {
-  const { kind, node, resource, data } = entry;
+  const { kind, resource, data } = entry;
+  const node = entry.node ?? '';
   switch (kind) {
     case 'node-lost':
     case 'node-left':
@@ -66,25 +100,40 @@ export function conditionTies(entry: StoredEntry): readonly ConditionTie[] {
     case 'link-down':
     case 'link-up':
       return [
-        flapping(`link ${data.link} ${linkEnds(entry).join(' ')}`, kind === 'link-up'),
+        flapping(
+          `link ${data.link} ${linkEnds(entry).join(' ')}`,
+          kind === 'link-up',
+          hasLink(linkEnds(entry), Number(data.link)),
+        ),
         // One failed network adapter takes down the links to all peers.
         ...linkEnds(entry).map((end) => tie('mentions', `adapter ${data.link} ${end}`, SAME_FAULT_MS)),
       ];
     case 'node-unfit':
     case 'node-fit':
-      return [flapping(`unfit ${node}`, kind === 'node-fit')];
+      return [flapping(`unfit ${node}`, kind === 'node-fit', (state) => isUnfit(findNode(state, node)))];
     case 'network':
-      return [flapping(`network ${node}`, entry.code === 'network-recovered')];
+      return [
+        flapping(`network ${node}`, entry.code === 'network-recovered', (state) =>
+          Boolean(findNode(state, node)?.networkFailure),
+        ),
+      ];
     case 'data':
       return [
-        flapping(`replica ${node} ${entry.parameters.volume}`, entry.code === 'replica-up-to-date'),
+        flapping(
+          `replica ${node} ${entry.parameters.volume}`,
+          entry.code === 'replica-up-to-date',
+          hasFaultyReplica(node, entry.parameters.volume),
+        ),
         tie('follows', `node ${node}`, AFTERMATH_MS),
       ];
     case 'failure':
       return [tie('mentions', `failure ${node} ${resource}`, FLAPPING_MS)];
     case 'launch-failed':
     case 'launch-recovered':
-      return [flapping(`launch ${node} ${resource}`, kind === 'launch-recovered'), tie('follows', `unfit ${node}`)];
+      return [
+        flapping(`launch ${node} ${resource}`, kind === 'launch-recovered', cannotLaunch(node, resource)),
+        tie('follows', `unfit ${node}`),
+      ];
     case 'problem':
     case 'problem-resolved':
       return problemTies(entry);
@@ -123,7 +172,9 @@ function problemTies({ kind, parameters: { subjects } }: StoredEntry): readonly 
       ...(subject.includes(' witness:') ? ['witness'] : []),
     ];
     return [
-      flapping(subject, kind === 'problem-resolved'),
+      flapping(subject, kind === 'problem-resolved', (state) =>
+        reportingOf(state).incidents.some((each) => each.subject === subject && each.state !== 'ended'),
+      ),
       ...related.map((key) => tie('follows', key, key === 'witness' ? AFTERMATH_MS : 0)),
     ];
   });
@@ -167,29 +218,5 @@ function tiesByCode(entry: StoredEntry): readonly ConditionTie[] {
     default:
       if (isClusterRestart(entry)) return [tie('mentions', MEMBERSHIP)];
       return entry.kind === 'quorum' || entry.kind === 'dc' ? [tie('follows', MEMBERSHIP, AFTERMATH_MS)] : [];
-  }
-}
-
-/** Whether a condition whose end was not logged still holds. Its node may have been removed or restarted since. */
-export function conditionHolds(key: string, state: ClusterState, configuration: ClusterConfiguration | null): boolean {
-  const [kind, first = '', ...rest] = key.split(' ');
-  const configured = (node: string) => configuration?.nodes.find(({ name }) => name === node);
-  switch (kind) {
-    case 'node':
-      return configured(first) !== undefined && !isNodeOnline(state, first);
-    case 'link':
-      return rest.every((node) => !configuration || Number(first) < (configured(node)?.links.length ?? 0));
-    case 'network':
-      return findNode(state, first)?.networkFailure != null;
-    case 'unfit':
-      return isUnfit(findNode(state, first));
-    case 'replica':
-      return (findNode(state, first)?.replicas ?? []).some(
-        ({ name, disk, connection }) => name === rest[0] && (disk !== 'UpToDate' || connection === 'StandAlone'),
-      );
-    case 'launch':
-      return state.instances.some((each) => each.node === first && each.resource === rest[0] && each.launchFailure);
-    default:
-      return reportingOf(state).incidents.some((each) => each.subject === key && each.state !== 'ended');
   }
 }

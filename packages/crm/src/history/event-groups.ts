@@ -6,7 +6,7 @@
  * incident of its cause, or that of a condition (`conditions.ts`). Otherwise it starts a new incident.
  */
 import type { StoredEntry } from '../reporting/catalog.ts';
-import { type ConditionTie, conditionTies, linkEnds, SAME_FAULT_MS } from './conditions.ts';
+import { type ConditionTie, conditionTies, type Holds, linkEnds, SAME_FAULT_MS } from './conditions.ts';
 import { eventMs, isRoutineEvent, namedIn } from './event-subjects.ts';
 import type { ServiceOutage } from './service-outages.ts';
 
@@ -16,7 +16,7 @@ export interface EventGroup {
   readonly entries: Set<StoredEntry>;
   readonly outages: ServiceOutage[];
   /** The conditions whose end has not been logged. */
-  readonly open: Set<string>;
+  readonly open: Map<string, Holds>;
   /** When a condition last ended. */
   recoveredMs: number | null;
 }
@@ -69,7 +69,13 @@ class Grouping {
     const found = this.#candidates(entry, ties).find(
       (each) => each && !((isNewFault(entry) || outages.length > 0) && isRecovered(each, entry)),
     );
-    const group = found ?? { cause: entry, entries: new Set(), outages: [], open: new Set(), recoveredMs: null };
+    const group: EventGroup = found ?? {
+      cause: entry,
+      entries: new Set(),
+      outages: [],
+      open: new Map(),
+      recoveredMs: null,
+    };
     if (!found) this.groups.push(group);
     group.entries.add(entry);
     this.#placed.set(entry.seq, { entry, group });
@@ -120,13 +126,13 @@ class Grouping {
     return [this.#outageOf(service, entry), work, cause?.group, ...byCondition];
   }
 
-  #noteCondition({ key, effect }: ConditionTie, entry: StoredEntry, group: EventGroup): void {
+  #noteCondition({ key, effect, holds }: ConditionTie, entry: StoredEntry, group: EventGroup): void {
     const holder = this.#holder(key);
     // For example, one confirmation can be for two nodes that were lost at different times.
     if (effect !== 'begins') holder?.entries.add(entry);
     if (effect === 'follows' || (effect === 'mentions' && holder)) return;
     holder?.open.delete(key);
-    if (effect === 'begins') group.open.add(key);
+    if (holds) group.open.set(key, holds);
     else if (holder) holder.recoveredMs = eventMs(entry);
     this.#conditions.set(key, { group, lastMs: timeOf(entry) });
   }

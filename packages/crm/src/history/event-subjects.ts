@@ -4,38 +4,23 @@ import { type ClusterConfiguration, placedPrimitives, primitiveOf, topLevelOf, w
 import type { EventFilter, EventLevel } from '@nyx/contract';
 import { traitsOfKind } from '@nyx/contract/event-kinds';
 import { memoized } from '@nyx/foundation';
-import type { ClusterEvent, StoredEntry } from '../reporting/catalog.ts';
+import { type ClusterEvent, type StoredEntry, subjectsOf } from '../reporting/catalog.ts';
 
 /** Cached, because the whole log is grouped again after each new entry. */
 export const eventMs = memoized(({ at }: StoredEntry) => Date.parse(at));
 
-/** The parameters that hold names, at any depth. The `targets` of a maintenance can be of both kinds. */
-const NAME_PARAMETERS = {
-  node: new Set(['node', 'nodes', 'peer', 'target', 'targets', 'from', 'to', 'alsoOn', 'previous', 'owner']),
-  resource: new Set(['resource', 'resources', 'services', 'targets', 'mayRun', 'waiting', 'probes', 'interrupted']),
-};
+/** A stored event of another release can have anything in the place of a list of names. */
+const namesIn = (...names: readonly unknown[]): string[] => [
+  ...new Set(names.flat().flatMap((name) => (typeof name === 'string' ? withoutNumber(name) : []))),
+];
 
-function findNames(entry: StoredEntry, kind: 'node' | 'resource'): string[] {
-  const names: string[] = [];
-  const visit = (key: string, value: unknown): void => {
-    if (typeof value === 'string' && NAME_PARAMETERS[kind].has(key)) names.push(withoutNumber(value));
-    else if (Array.isArray(value)) for (const item of value) visit(key, item);
-    else if (typeof value === 'object' && value !== null)
-      for (const field in value) visit(field, Reflect.get(value, field));
-  };
-  visit(kind, entry[kind]);
-  visit('from', entry.data.from);
-  visit('', entry.parameters);
-  return [...new Set(names)];
-}
-
-const NAMES = {
-  node: memoized((entry: StoredEntry) => findNames(entry, 'node')),
-  resource: memoized((entry: StoredEntry) => findNames(entry, 'resource')),
-};
+const namesOf = memoized((entry: StoredEntry) => {
+  const { nodes, resources } = subjectsOf(entry);
+  return { node: namesIn(entry.node, nodes), resource: namesIn(entry.resource, resources) };
+});
 
 /** Returns the nodes or resources that an event names, without instance numbers. */
-export const namedIn = (entry: StoredEntry, kind: 'node' | 'resource'): readonly string[] => NAMES[kind](entry);
+export const namedIn = (entry: StoredEntry, kind: 'node' | 'resource'): readonly string[] => namesOf(entry)[kind];
 
 /** Returns, for each primitive, its id and the ids of its group and clone. */
 export const resourceFamilies = (configuration: ClusterConfiguration | null): string[][] =>

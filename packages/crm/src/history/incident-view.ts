@@ -4,7 +4,7 @@ import type { IncidentOutage, IncidentPhase, IncidentStep } from '@nyx/contract'
 import { assert, toEnglish } from '@nyx/foundation';
 import { linkDownStart } from '../replicated/reporting/link-outages.ts';
 import { isoTime } from '../replicated/state/writer.ts';
-import { messageOf, type StoredEntry } from '../reporting/catalog.ts';
+import { constantParameters, messageOf, type StoredEntry } from '../reporting/catalog.ts';
 import { linkEnds } from './conditions.ts';
 import type { EventGroup } from './event-groups.ts';
 import { eventLevel, eventMs, isRoleChange, isRoutineEvent, namedIn } from './event-subjects.ts';
@@ -57,12 +57,12 @@ export function orderedEvents(group: EventGroup): StoredEntry[] {
   return ordered;
 }
 
-/** What differs between attempts: their number, delay and node, and timestamps in the output of an agent. */
-const VARYING = /"(attempt|delayMs)":[\d.]+|"by":"[^"]*"|\d{4}-\d\d-\d\d|\d\d:\d\d:\d\d([.,]\d+)?/g;
+/** The output of an agent often has timestamps, which differ between attempts. */
+const TIMESTAMPS = /\d{4}-\d\d-\d\d|\d\d:\d\d:\d\d([.,]\d+)?/g;
 
 function repetitionKey(entry: StoredEntry): string | number {
   if (entry.kind === 'command') return entry.seq;
-  const key = toEnglish(JSON.stringify([entry.code, entry.parameters])).replace(VARYING, '');
+  const key = toEnglish(JSON.stringify([entry.code, constantParameters(entry)])).replace(TIMESTAMPS, '');
   // The nodes take turns at fencing, and each names itself in the error.
   return entry.kind === 'fencing-failed' ? key.replaceAll(entry.by, '') : key;
 }

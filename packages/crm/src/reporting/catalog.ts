@@ -12,7 +12,7 @@ import { NODE_EVENTS } from './node-events.ts';
 import { PLAN_EVENTS } from './plan-events.ts';
 import { RESOURCE_EVENTS } from './resource-events.ts';
 import { SERVICE_EVENTS } from './service-events.ts';
-import type { EventOf, Template } from './template.ts';
+import type { EventOf, Subjects, Template } from './template.ts';
 import { WITNESS_EVENTS } from './witness-events.ts';
 
 /** The parts of the catalog. No code may appear in two of them. */
@@ -70,6 +70,19 @@ export function messageOf({ code, parameters }: CodedEvent): string {
   }
   return `${code} ${JSON.stringify(parameters)}`;
 }
+
+/** Returns the subjects that the catalog gives an event. Never throws: an event that this release cannot read has none. */
+export function subjectsOf({ code, parameters, data }: StoredEntry): Subjects {
+  try {
+    return TEMPLATES.get(code)?.subjects(parameters as never, data) ?? {};
+  } catch {
+    return {};
+  }
+}
+
+/** Returns the parameters that all repetitions of an event share. */
+export const constantParameters = ({ code, parameters }: CodedEvent): readonly [string, unknown][] =>
+  Object.entries(parameters).filter(([name]) => !TEMPLATES.get(code)?.varying.includes(name));
 
 /** Returns the entry with the time at which it happened, if it was logged later. */
 export const withActualTime = (entry: StoredEntry): StoredEntry =>

@@ -4,7 +4,7 @@ import { listed, t } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
 import { Count, Nullable, Text } from '../schema-parts.ts';
 import { describeOperation } from './resource-events.ts';
-import { event, joinWithCommas, type Names } from './template.ts';
+import { event, joinWithCommas, type Names, ofCluster, ofInstance, ofResource } from './template.ts';
 
 /** One change of a plan. `action` is a scheduler verb in lower case, or `unfence`. A fenced node is in `to`. */
 const PlanStep = Type.Object({ action: Text, resource: Nullable(Text), from: Nullable(Text), to: Nullable(Text) });
@@ -54,28 +54,44 @@ function describeAttribute({ owner, name, value }: Static<typeof ChangedAttribut
 }
 
 export const PLAN_EVENTS = {
-  'transition-started': event<PlanAnnouncement>('transition-started', ({ steps, probes }) =>
-    joinWithCommas([...steps.map(describeStep), ...(probes.length === 0 ? [] : [t`probe ${listed(probes)}`])]),
+  'transition-started': event<PlanAnnouncement>(
+    'transition-started',
+    ({ steps, probes }) =>
+      joinWithCommas([...steps.map(describeStep), ...(probes.length === 0 ? [] : [t`probe ${listed(probes)}`])]),
+    ({ steps, probes }) => ({
+      nodes: steps.flatMap(({ from, to }) => [from, to]),
+      resources: [...steps.map(({ resource }) => resource), ...probes],
+    }),
   ),
-  'attributes-changed': event<ChangedAttributes>('attribute', ({ changes, omitted }) => {
-    const latest = joinWithCommas(changes.map(describeAttribute));
-    return omitted === 0 ? latest : t`${latest}, and ${omitted} more attributes have changed`;
-  }),
+  'attributes-changed': event<ChangedAttributes>(
+    'attribute',
+    ({ changes, omitted }) => {
+      const latest = joinWithCommas(changes.map(describeAttribute));
+      return omitted === 0 ? latest : t`${latest}, and ${omitted} more attributes have changed`;
+    },
+    ({ changes }) => ({ nodes: changes.map(({ owner }) => owner) }),
+  ),
   'fallback-began': event<{ resource: string; node: string }>(
     'retry',
     ({ resource, node }) =>
       t`${resource} could not start on any other node, so it returns to ${node}, where only its monitor had failed`,
+    ofInstance,
   ),
   'retries-began': event<{ resource: string }>(
     'retry',
     ({ resource }) =>
       t`failures have left ${resource} without a node. Nyx keeps trying to start it, and does not log a start that fails as before`,
+    ofResource,
   ),
   'retries-ended': event<{ service: string; attempts: number }>(
     'retry',
     ({ service, attempts }) => t`the retries of ${service} have ended after attempt ${attempts}`,
+    ({ service }) => ({ resources: [service] }),
   ),
-  'cluster-settled': event<{ blocked: Names }>('settled', ({ blocked }) =>
-    blocked.length === 0 ? t`the cluster has settled` : t`the cluster has settled; blocked: ${listed(blocked)}`,
+  'cluster-settled': event<{ blocked: Names }>(
+    'settled',
+    ({ blocked }) =>
+      blocked.length === 0 ? t`the cluster has settled` : t`the cluster has settled; blocked: ${listed(blocked)}`,
+    ofCluster,
   ),
 };

@@ -4,7 +4,7 @@ import { type Static, Type } from 'typebox';
 import { Informational, OpenChoice } from '../schema-parts.ts';
 import { Phrase, renderPhrase } from './phrases.ts';
 import { describeUnavailable, type UnavailableNode } from './resource-phrases.ts';
-import { type EventOf, event, type Names } from './template.ts';
+import { type EventOf, event, type Names, ofCluster } from './template.ts';
 
 /** The class of reason why no node would take over. `scheduler` stands for any reason that only the scheduler knows. */
 export type GapCause =
@@ -71,6 +71,11 @@ export type OutageCause = Readonly<
       lostNode?: string;
     }
 >;
+
+function nodesOfCause(cause: OutageCause): Names {
+  if (cause.type === 'no-node') return cause.nodes.map(({ node }) => node);
+  return 'node' in cause ? [cause.node] : [];
+}
 
 /** Describes the cause of an outage of `count` resources, in whole sentences. */
 export function describeOutageCause(cause: OutageCause, count: number): string {
@@ -266,30 +271,45 @@ export const SERVICE_EVENTS = {
   'outage-began': event<{ services: Names; cause: OutageCause }>(
     'outage',
     ({ services, cause }) => t`${listed(services)}: ${describeOutageCause(cause, services.length)}`,
+    ({ services, cause }) => ({
+      nodes: nodesOfCause(cause),
+      resources: [...services, 'resource' in cause ? cause.resource : null],
+    }),
   ),
-  'outage-ended': event<Ended>('outage', (ended) =>
-    joinSentences([t`The outage of ${listed(ended.services)} has ended.`, describeDowntimes(ended)]),
+  'outage-ended': event<Ended>(
+    'outage',
+    (ended) => joinSentences([t`The outage of ${listed(ended.services)} has ended.`, describeDowntimes(ended)]),
+    ({ services }) => ({ resources: services }),
   ),
   'possible-outage-began': event<{ service: string; startMs: number }>(
     'outage',
     ({ service }) => t`the client probe of ${service} succeeds only on its own host, so all clients may be affected`,
+    ({ service }) => ({ resources: [service] }),
   ),
   'possible-outage-ended': event<{ service: string }>(
     'outage',
     ({ service }) => t`The possible outage of ${service} has ended.`,
+    ({ service }) => ({ resources: [service] }),
   ),
   // `situation` is the verdict's explanation and next step.
   'service-down': event<{ services: Names; uncertain: Names; cause: Phrase | null; situation: Phrase }>(
     'service-down',
     ({ services, uncertain, cause, situation }) =>
       inParagraphs([joinSentences([describeDown(services, uncertain), describeCause(cause)]), renderPhrase(situation)]),
+    ({ services }) => ({ resources: services }),
   ),
-  'service-back': event<Recovery>('service-back', describeRecovery),
-  'problem-found': event<Probed & { subjects: Names; texts: readonly Phrase[] }>('problem', ({ texts }) =>
-    inParagraphs([
-      ...texts.slice(0, PROBLEMS_MAX).map(renderPhrase),
-      texts.length > PROBLEMS_MAX ? t`For all ${texts.length} problems, run: [[nyxctl status]]` : null,
-    ]),
+  'service-back': event<Recovery>('service-back', describeRecovery, ({ services, nodes }, { from }) => ({
+    nodes: [typeof from === 'string' ? from : null, ...nodes],
+    resources: services,
+  })),
+  'problem-found': event<Probed & { subjects: Names; texts: readonly Phrase[] }>(
+    'problem',
+    ({ texts }) =>
+      inParagraphs([
+        ...texts.slice(0, PROBLEMS_MAX).map(renderPhrase),
+        texts.length > PROBLEMS_MAX ? t`For all ${texts.length} problems, run: [[nyxctl status]]` : null,
+      ]),
+    ofCluster,
   ),
   // A partition that was merged has passed on only the subjects of its alerts, without their summaries.
   // `remaining` is empty if the open problems are too new to be named.
@@ -302,6 +322,7 @@ export const SERVICE_EVENTS = {
         remaining === null ? t`No problem is open.` : null,
         remaining ? t`Still open: ${renderPhrase(remaining)}` : null,
       ]),
+    ofCluster,
   ),
 };
 
