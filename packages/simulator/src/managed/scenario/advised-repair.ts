@@ -97,7 +97,7 @@ export class AdvisedRepair {
       }
       const remaining = this.#remaining();
       healthyLooks = remaining === null ? healthyLooks + 1 : 0;
-      if (remaining !== null) checker.expectProgress(remaining);
+      if (remaining !== null && !operator.awaitsBoot) checker.expectProgress(remaining);
     }
   }
 

@@ -20,6 +20,10 @@ const RETRY_MS = 45_000;
 /** How many looks the operator waits while a more urgent problem says that Nyx is handling it. */
 const PATIENT_LOOKS = 10;
 
+/** How long the status may wait for a host that is booting, and how long the operator then needs to follow its step. */
+const BOOT_WAIT_MS = 600_000;
+const AFTER_BOOT_WAIT_MS = 30_000;
+
 const keyOf = ({ id, nextStep }: HealthProblem): string => `${id} ${nextStep?.text}`;
 
 const EDITS = { manage: { unmanaged: [] }, 'remove target role': { settings: [] }, 'keep configuration': {} } as const;
@@ -38,6 +42,8 @@ export class StatusOperator {
   #terminal: ManagedHost;
   /** The steps of the last status, with the number of looks for which each has been shown. */
   #shown = new Map<string, { looks: number; isFollowed: boolean }>();
+  /** When the status first and last said that it waits for a host to boot. */
+  #bootWait: { readonly firstMs: number; readonly lastMs: number } | null = null;
 
   constructor(cluster: ManagedCluster, terminal: ManagedHost, means: Means = {}) {
     this.#cluster = cluster;
@@ -45,10 +51,20 @@ export class StatusOperator {
     this.#terminal = terminal;
   }
 
+  /** True while the status has told the operator to wait for a host that is booting, for at most ten minutes. */
+  get awaitsBoot(): boolean {
+    const wait = this.#bootWait;
+    if (!wait) return false;
+    return this.#cluster.queue.nowMs < Math.min(wait.lastMs, wait.firstMs + BOOT_WAIT_MS) + AFTER_BOOT_WAIT_MS;
+  }
+
   /** Reads the status, and follows one step at most. A step that has only just appeared may belong to a passing state. */
   look(): FollowedStep | null {
     const status = this.#readStatus();
     const problems = status?.verdict.problems ?? [];
+    const { nowMs } = this.#cluster.queue;
+    if (problems.some(({ countdown }) => countdown?.label === 'Time left for the node to rejoin'))
+      this.#bootWait = { firstMs: this.#bootWait?.firstMs ?? nowMs, lastMs: nowMs };
     this.#shown = new Map(
       problems.map(keyOf).map((key) => [key, this.#shown.get(key) ?? { looks: 0, isFollowed: false }]),
     );
@@ -58,6 +74,7 @@ export class StatusOperator {
       if (!status || !shown || shown.looks < (problem.nextStep ? 2 : PATIENT_LOOKS)) return null;
       if (shown.isFollowed || !problem.nextStep || isPostponed(problem)) continue;
       shown.isFollowed = true;
+      this.#bootWait = null;
       return this.#follow(status, problem);
     }
     return null;
