@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/verdict-follows-the-world.t
 edits:
   - file: packages/crm/src/status/verdict/resource-problems.ts
     find: |
-      [id, count, failure.at]
+      [id, failCount, last.at]
     replace: |
       []
