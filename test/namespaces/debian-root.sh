@@ -1,10 +1,10 @@
 #!/bin/sh
 # Prints the directory of a small Debian installation for test hosts, and builds it first if it is not cached.
 #
-#   debian-root.sh RELEASE [equipped|pacemaker]
+#   debian-root.sh RELEASE [equipped|pacemaker|clients]
 #
 # It lacks the agents that Nyx depends on, so apt has to resolve them. `equipped` adds them, and the software that tests
-# otherwise take from this machine. `pacemaker` adds them with Pacemaker and pcs.
+# otherwise take from this machine. `pacemaker` adds them with Pacemaker and pcs. `clients` has Ansible and every fence agent.
 # The mirror, the proxy and the name servers are this machine's.
 #
 # The cache is $NYX_TEST_ROOTS, by default .cache/roots. If several processes call this, one builds and the others wait.
@@ -22,6 +22,7 @@ if [ "${2:-}" ]; then
   case $2 in
     equipped) software="$software e2fsprogs, iputils-arping, libpam-systemd, login, man-db, nginx" ;;
     pacemaker) software="$software corosync, nginx, pacemaker, pacemaker-cli-utils, pcs, psmisc" ;;
+    clients) software='ansible-core, openssh-client, fence-agents' ;;
   esac
   root=$small-$(echo "$software" | cksum | cut -d ' ' -f 1).$2
   build=equip

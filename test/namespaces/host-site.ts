@@ -99,8 +99,12 @@ async function rootOf(options: SiteOptions): Promise<string> {
   const release = process.env.NYX_TEST_RELEASE || options.release;
   if (release === undefined) return '/';
   const variant = options.hasPacemaker ? ['pacemaker'] : options.release === undefined ? ['equipped'] : [];
-  return (await requireCommand('sh', [join(import.meta.dirname, 'debian-root.sh'), release, ...variant])).trim();
+  return debianRoot(release, ...variant);
 }
+
+/** Returns the root directory of a Debian release. See `debian-root.sh` for the variants. */
+export const debianRoot = async (release: string, ...variant: readonly string[]): Promise<string> =>
+  (await requireCommand('sh', [join(import.meta.dirname, 'debian-root.sh'), release, ...variant])).trim();
 
 export class HostSite {
   readonly hosts: readonly SystemdHost[];

@@ -133,7 +133,10 @@ const FEATURES: readonly Check[] = [
     ),
   ),
   ...['postgresql', 'mariadb', 'redis'].flatMap(databaseChecks),
-  check('ansible', 'the Ansible role, or the commands and JSON that it uses', [step('role', 10, 'pnpm e2e ansible')]),
+  check('ansible', 'the Ansible role, or the commands and JSON that it uses', [
+    step('role', 10, 'pnpm e2e ansible'),
+    step('debian-13', 10, 'NYX_TEST_CONTROL=trixie pnpm e2e ansible'),
+  ]),
   check('containers', 'the container image, or the start and restart of a node', [
     step('guide', 5, 'pnpm e2e containers'),
     step('chaos', 15, 'pnpm e2e chaos --faults 30'),

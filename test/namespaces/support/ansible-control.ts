@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { requireCommand } from '../../../tools/lab/system-command.ts';
 import { CLIENT_NAME } from '../../../tools/lab/topology.ts';
-import { BMC_USER, type HostSite } from '../host-site.ts';
+import { BMC_USER, debianRoot, type HostSite } from '../host-site.ts';
 import { currentPackage } from './nyx-package.ts';
 
 export const PLAYBOOKS = join(import.meta.dirname, '..', '..', '..', 'deploy', 'ansible');
@@ -53,6 +53,7 @@ export const publishService = (site: HostSite, version: number, fill = WEB_UNIT)
 /** Boots the hosts with an SSH server and the managed service, and writes the inventory. */
 export async function prepareForAnsible(site: HostSite): Promise<void> {
   const { hosts, shared } = site;
+  await controlPrefix();
   copyFileSync(currentPackage(), join(shared, 'nyx.deb'));
   await requireCommand('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', join(shared, 'ssh-key')]);
   for (const host of hosts) host.powerOn();
@@ -86,6 +87,14 @@ ${hosts.map((_, index) => `    host${index + 1}: { ansible_host: 192.168.2.${121
   writeFileSync(join(shared, 'inventory.yml'), inventory);
 }
 
+/** The command prefix for the Ansible of the Debian release in `NYX_TEST_CONTROL`. Without it, this machine's is used. */
+async function controlPrefix(): Promise<readonly string[]> {
+  const release = process.env.NYX_TEST_CONTROL;
+  if (!release) return [];
+  const root = await debianRoot(release, 'clients');
+  return ['unshare', '--mount', 'sh', '-c', 'mount --bind "$0/usr" /usr && exec "$@"', root];
+}
+
 /** Runs a playbook, given by its path or its name in `deploy/ansible`. */
 export async function runPlaybook(
   site: HostSite,
@@ -101,7 +110,14 @@ export async function runPlaybook(
     `ANSIBLE_CONFIG=${shared}/ansible.cfg`,
   ];
   writeFileSync(join(shared, 'ansible.cfg'), '[defaults]\ninternal_poll_interval = 0.03\nnocolor = true\n');
-  const command = ['ansible-playbook', '-i', join(shared, 'inventory.yml'), playbook, ...options];
+  const command = [
+    ...(await controlPrefix()),
+    'ansible-playbook',
+    '-i',
+    join(shared, 'inventory.yml'),
+    playbook,
+    ...options,
+  ];
   const child = site.spawnIn(
     CLIENT_NAME,
     ['env', '-C', PLAYBOOKS, ...environment, 'sh', '-c', '"$@" 2>&1', '-', ...command],

@@ -11,7 +11,8 @@
   vars:
     nyx_unfinished: >-
       {{ groups[nyx_group] | reject('eq', inventory_hostname) | map('extract', hostvars)
-         | selectattr('nyx_is_upgrading', 'true') | map(attribute='inventory_hostname') | list }}
+         | selectattr('nyx_is_upgrading', 'defined') | selectattr('nyx_is_upgrading', 'true')
+         | map(attribute='inventory_hostname') | list }}
 
 - name: Wait for all nodes
   ansible.builtin.import_tasks: wait.yml
