@@ -329,6 +329,8 @@ export interface FenceResult {
    * fencing agents.
    */
   readonly power: 'on' | 'off' | 'unknown';
+  /** Present if the agent has no `status` action, and answered `monitor` instead. */
+  readonly lacksStatus?: true;
   readonly exitCode: number;
   /** One printable line that explains the failure; empty on success. */
   readonly exitReason: string;
@@ -343,8 +345,11 @@ export interface FenceExecutor {
   execute(request: FenceRequest): Promise<FenceResult>;
   /** Kills a running fence agent, whose request then resolves as `cancelled`. Returns false if the ID is unknown. */
   cancel(operationId: string): boolean;
-  /** Loads the agent's metadata in advance, so that fencing does not have to wait for it. */
-  prepare(agent: string): Promise<void>;
+  /**
+   * Loads the agent's metadata in advance, so that fencing does not have to wait for it. Returns each parameter with its
+   * default, or `null` if the metadata cannot be read.
+   */
+  prepare(agent: string): Promise<Readonly<Record<string, string | null>> | null>;
   close(): Promise<void>;
 }
 

@@ -42,7 +42,6 @@ test('passes all parameters on stdin, and no secrets in arguments or the environ
   expect(result).toMatchObject({ status: 'done', succeeded: true, exitReason: '', target: 'nyx-secondary' });
   expect(fixture.read('input').trim().split('\n')).toEqual([
     'action=off',
-    'nodename=nyx-secondary',
     'plug=outlet-2',
     'ip=10.0.9.2',
     'password=opensesame',
@@ -71,7 +70,37 @@ test('passes the target as port if the agent has no plug parameter, unless the d
   await fencing.execute(fixture.fenceRequest('fence_test', 'off'));
   expect(fixture.read('input')).toContain('\nport=nyx-secondary\n');
   await fencing.execute(fixture.fenceRequest('fence_test', 'off', { parameters: { port: '7' } }));
-  expect(fixture.read('input').trim().split('\n')).toEqual(['action=off', 'nodename=nyx-secondary', 'port=7']);
+  expect(fixture.read('input').trim().split('\n')).toEqual(['action=off', 'port=7']);
+});
+
+const withParameters = (...names: readonly string[]): string =>
+  METADATA.replace(
+    /<parameters>.*<\/parameters>/s,
+    `<parameters>${names.map((name) => `<parameter name="${name}"/>`).join('')}</parameters>`,
+  );
+
+test.each<[string, readonly string[], { plug?: string }, readonly string[]]>([
+  ['only plug to an agent with only that', ['plug'], {}, ['plug=nyx-secondary']],
+  ['only nodename to an agent with only that', ['nodename'], {}, ['nodename=nyx-secondary']],
+  ['both to an agent with both', ['nodename', 'port'], {}, ['nodename=nyx-secondary', 'port=nyx-secondary']],
+  ['nodename to an agent with neither', ['ip'], {}, ['nodename=nyx-secondary']],
+  ['a configured plug to any agent', ['ip'], { plug: '4' }, ['nodename=nyx-secondary', 'plug=4']],
+  ['both to an agent that lists no parameters', [], {}, ['nodename=nyx-secondary', 'plug=nyx-secondary']],
+])('to select the target, passes %s', async (_, names, request, expected) => {
+  fixture.fenceAgent('fence_test', script('exit 0', withParameters(...names)));
+  await fixture.agents().fencing.execute(fixture.fenceRequest('fence_test', 'off', { parameters: {}, ...request }));
+  expect(fixture.read('input').trim().split('\n')).toEqual(['action=off', ...expected]);
+});
+
+test.each([
+  ['exit 0', true],
+  ['echo "Status: OFF"; exit 2', false],
+])('an agent without status answers by monitor, which never reports the power: %s', async (body, succeeded) => {
+  const metadata = METADATA.replace('name="status"', 'name="monitor"');
+  fixture.fenceAgent('fence_test', script(body, metadata));
+  const result = await fixture.agents().fencing.execute(fixture.fenceRequest('fence_test', 'status'));
+  expect(result).toMatchObject({ succeeded, power: 'unknown', lacksStatus: true });
+  expect(fixture.read('actions')).toBe('monitor\n');
 });
 
 test("passes a key to an agent that needs one: the device's name for the node, or else the node ID", async () => {
@@ -242,4 +271,18 @@ test('times out if the launch of the agent hangs', async () => {
   expect(result).toMatchObject({ status: 'timed-out', succeeded: false });
   launch.promise.catch(() => {});
   launch.reject(new Error('the disk has failed'));
+});
+
+// The resolver rejects a label of this length without asking a name server.
+const UNRESOLVABLE = `${'x'.repeat(70)}.invalid`;
+
+test.each([
+  ['names a failed lookup', { parameters: { ip: UNRESOLVABLE } }, true],
+  ['names no lookup that has succeeded', { parameters: { ip: 'localhost' } }, false],
+  ['names no secret', { parameters: { ip: UNRESOLVABLE }, secretParameters: ['ip'] }, false],
+])('the reason for a failure %s', async (_, request, isNamed) => {
+  fixture.fenceAgent('fence_test', script('echo "Connection timed out" >&2; exit 1'));
+  const { exitReason } = await fixture.agents().fencing.execute(fixture.fenceRequest('fence_test', 'off', request));
+  expect(exitReason).toContain('Connection timed out');
+  expect(exitReason.includes(`the DNS lookup of ${UNRESOLVABLE} failed`)).toBe(isNamed);
 });

@@ -102,3 +102,11 @@ fencing: { bmc: { agent: fence_ipmilan, targets: [alpha], parameters: { ${parame
   const { attempts } = deviceReport('bmc', ['alpha'], hosts, read.ok ? read.configuration : null);
   expect(attempts).toEqual([{ works: failure === '', message: expect.stringMatching(words) }]);
 });
+
+it('a device with a name that needs DNS passes, with the line for /etc/hosts', () => {
+  const dnsNames = [{ name: 'bmc1.example.org', address: '10.0.9.1' }];
+  const devices = asked('beta', 'bmc', 'alpha').facts.devices.map((answer) => ({ ...answer, dnsNames }));
+  expect(deviceReport('bmc', ['alpha'], [{ node: 'beta', facts: { devices } }], null).attempts).toEqual([
+    { works: true, message: expect.stringContaining("echo '10.0.9.1 bmc1.example.org' >>/etc/hosts") },
+  ]);
+});

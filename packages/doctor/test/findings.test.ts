@@ -428,6 +428,9 @@ constraints: [{ order: [probed, job] }, { colocate: mail, with: mail-address }]`
   'name-elsewhere': ({ alpha }) => {
     of(alpha.names).addresses = ['10.9.9.9'];
   },
+  'fencing-needs-dns': ({ alpha }) => {
+    of(alpha.devices).dnsNames = [{ name: 'bmc2.example.org', address: '10.0.9.2' }];
+  },
   'clock-differs': (cluster) => {
     cluster.clocksMs = [1_000_000, 1_003_400];
   },

@@ -1,5 +1,6 @@
 export { type AgentName, listedAgents, parseAgentName, probeDaemons, systemdUnit } from './agent-name.ts';
 export { AssertionFailure, assert, assertNever } from './assert.ts';
+export * from './device-host-names.ts';
 export {
   describeDuration,
   describeRoundTrip,

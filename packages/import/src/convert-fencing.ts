@@ -120,7 +120,7 @@ function checkLevels(
 }
 
 const POWER_TIMEOUT_NOTE =
-  "Pacemaker 2 turns off the agent's power_timeout, but in Nyx it applies (20 s by default). Set it if the device takes longer to switch the power";
+  "Pacemaker 2 turns off the agent's power_timeout, but in Nyx it applies (20 s for most agents). Set it if the device takes longer to switch the power";
 
 const keepsPowerTimeout = ({ parameters, unfence }: FenceDevice): boolean =>
   !unfence && !('power_timeout' in parameters || 'disable_timeout' in parameters);

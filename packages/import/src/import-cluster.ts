@@ -16,7 +16,8 @@ import {
   unprobedServices,
   writeDocument,
 } from '@nyx/config';
-import { isLeftByMove, parseXml, readCib } from '@nyx/scheduler';
+import { deviceHostNames } from '@nyx/foundation';
+import { isLeftByMove, parseXml, readCib, type XmlElement } from '@nyx/scheduler';
 import { type Account, accountFor } from './account.ts';
 import { asManaging, besidePacemaker } from './beside.ts';
 import type { ComparedClusters } from './compare-failures.ts';
@@ -25,7 +26,7 @@ import { listedNode } from './convert-corosync.ts';
 import { readCorosyncConf } from './corosync-conf.ts';
 import { importedModel } from './imported-model.ts';
 import { resourceRisks } from './resource-risks.ts';
-import { type HostFindings, lookAlikeRisks, type Risk, risksOf } from './risks.ts';
+import { dnsRisks, type HostFindings, lookAlikeRisks, type Risk, risksOf } from './risks.ts';
 import { convertTimeZone, type PacemakerTimeZone } from './time-rules.ts';
 
 export interface ImportInput extends Pick<ConversionOptions, 'carriesDrbdBans' | 'acceptsDataLoss'> {
@@ -35,6 +36,8 @@ export interface ImportInput extends Pick<ConversionOptions, 'carriesDrbdBans' |
   readonly corosync: string | null;
   /** The addresses of those {@link hostNamesToImport} that could be resolved. */
   readonly addresses?: ReadonlyMap<string, string>;
+  /** The content of /etc/hosts. Without it, every host name of a fence device counts as needing a name server. */
+  readonly hosts?: string;
   /** True if Nyx should first run as an observer while Pacemaker keeps managing the resources. */
   readonly beside: boolean;
   readonly nowMs: number;
@@ -69,10 +72,17 @@ export interface ImportedCluster {
 
 /** Returns the host names whose addresses the import can use. Throws like {@link importCluster}. */
 export function hostNamesToImport({ cib, corosync }: Pick<ImportInput, 'cib' | 'corosync'>): readonly string[] {
-  if (corosync === null) return [];
+  const ofDevices = fenceHostNames(parseXml(cib));
+  if (corosync === null) return ofDevices;
   const conf = readCorosyncConf(corosync);
   const unlisted = readCib(cib, { nowMs: 0, omitsUnsupported: true }).nodes.filter((node) => !listedNode(conf, node));
-  return [...conf.nodes.flatMap(({ links }) => links), ...unlisted.map(({ name }) => name)];
+  return [...conf.nodes.flatMap(({ links }) => links), ...unlisted.map(({ name }) => name), ...ofDevices];
+}
+
+function fenceHostNames({ name, attributes, children }: XmlElement): readonly string[] {
+  if (name !== 'primitive' || attributes.class !== 'stonith') return children.flatMap(fenceHostNames);
+  const pairs = children.filter((child) => child.name === 'instance_attributes').flatMap((set) => set.children);
+  return deviceHostNames(Object.fromEntries(pairs.map((pair) => [pair.attributes.name, pair.attributes.value])));
 }
 
 /** Imports the cluster. Throws like `readCib` if the CIB cannot be parsed or uses tickets. */
@@ -113,6 +123,7 @@ export function importCluster(input: ImportInput): ImportedCluster {
     account,
     risks: [
       ...risksOf(zoned, conf, input.host),
+      ...dnsRisks(zoned, input.hosts ?? '', input.addresses),
       ...resourceRisks(model, zoned, beside),
       ...(configuration ? lookAlikeRisks(configuration) : []),
     ],

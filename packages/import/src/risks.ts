@@ -3,10 +3,19 @@ import {
   type ClusterConfiguration,
   dataResources,
   describeUnsupportedDrbd,
+  plugsOf,
   replicatedDisks,
   type UnsupportedDrbd,
 } from '@nyx/config';
-import { capitalized, firstLookAlike, listedInFull, marked } from '@nyx/foundation';
+import {
+  capitalized,
+  deviceHostNames,
+  firstLookAlike,
+  hostsEntryCommand,
+  listedInFull,
+  marked,
+  namesOutsideHostsFile,
+} from '@nyx/foundation';
 import type { XmlElement } from '@nyx/scheduler';
 import type { CorosyncConf } from './corosync-conf.ts';
 import { loopbackLinks } from './node-addresses.ts';
@@ -14,6 +23,7 @@ import { loopbackLinks } from './node-addresses.ts';
 export interface Risk {
   readonly kind:
     | 'unfenced'
+    | 'fencing-needs-dns'
     | 'loopback-link'
     | 'dead-link'
     | 'drbd-constraints'
@@ -65,6 +75,23 @@ function fencingRisks(configuration: ClusterConfiguration): readonly Risk[] {
   ];
   const message = `Fencing is disabled. If a node hangs or all its links fail, its services run twice, which can destroy ${damage}.`;
   return [{ kind: 'unfenced', message, remedy: remedies.join(' ') }];
+}
+
+/** `hosts` is the text of /etc/hosts, and `addresses` has the names that could be resolved. */
+export function dnsRisks(
+  { fencing }: ClusterConfiguration,
+  hosts: string,
+  addresses: ReadonlyMap<string, string> | undefined,
+): readonly Risk[] {
+  const uses = fencing.devices.flatMap((device) => {
+    const plugs = device.targets.flatMap((target) => plugsOf(device, target));
+    return namesOutsideHostsFile(deviceHostNames(device.parameters, plugs), hosts).map((name) => ({ name, ...device }));
+  });
+  return [...Map.groupBy(uses, ({ name }) => name)].map(([name, devices]) => ({
+    kind: 'fencing-needs-dns',
+    message: `Only a name server resolves ${name}, the address of ${listedInFull(devices.map(({ id }) => id))}. While DNS is down, that device cannot fence.`,
+    remedy: marked`Add the name to /etc/hosts on every host: [[${hostsEntryCommand(name, addresses?.get(name) ?? null)}]]`,
+  }));
 }
 
 const unsupportedDrbdRisks = (configuration: ClusterConfiguration, host?: HostFindings): readonly Risk[] =>

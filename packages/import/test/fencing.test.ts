@@ -7,6 +7,17 @@ const device = (agent: string, parameters = {}, more = ''): string =>
 const BMC = device('ipmilan', { ip: '10.0.9.1' });
 const outlets = (...ids: readonly string[]): string => ids.map((id) => primitive(id, 'stonith:fence_apc')).join('');
 
+it('warns of a fence device whose name only a name server resolves', () => {
+  const risksWith = (ip: string) =>
+    imported({ resources: device('ipmilan', { ip, pcmk_host_list: 'beta' }) }).risks.filter(
+      ({ kind }) => kind === 'fencing-needs-dns',
+    );
+  expect(risksWith('10.0.9.1')).toEqual([]);
+  expect(risksWith('bmc.example.org')).toMatchObject([
+    { remedy: expect.stringContaining("bmc.example.org' >>/etc/hosts") },
+  ]);
+});
+
 it.each<readonly [string, OldCluster, readonly string[]]>([
   ['a host list', { resources: device('ipmilan', { pcmk_host_list: 'Beta,gone' }) }, ['beta']],
   ['a host map', { resources: device('apc', { pcmk_host_map: 'alpha:1;beta:2,3' }) }, ['alpha', 'beta']],

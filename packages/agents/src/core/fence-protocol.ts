@@ -21,10 +21,26 @@ const POWER_ON = 0;
 const POWER_OFF = 2;
 const UNPRINTABLE_IN_PROTOCOL = /[\n\r\0]/;
 
-/** Returns the parameter that names the target: `port` if the agent advertises `port` but not the newer `plug`. */
-export function plugParameter(metadata: AgentMetadata | null): 'plug' | 'port' {
-  const names = metadata?.parameters.map((parameter) => parameter.name) ?? [];
-  return names.includes('port') && !names.includes('plug') ? 'port' : 'plug';
+/** Returns each parameter of the agent with its default. */
+export const defaultsOf = ({ parameters }: AgentMetadata): Readonly<Record<string, string | null>> =>
+  Object.fromEntries(parameters.map(({ name, defaultValue }) => [name, defaultValue]));
+
+/**
+ * Returns the lines that select the target. An agent gets only the parameters that it has, because it warns of the others,
+ * and that warning can hide its error. But an agent must never act without its target. So one that advertises no such
+ * parameter gets `nodename`, and a configured plug is always sent.
+ */
+function targetLines({ target, plug, parameters }: FenceRequest, metadata: AgentMetadata | null): [string, string][] {
+  if (target === undefined) return [];
+  const names = metadata?.parameters.map(({ name }) => name) ?? [];
+  const isUnknown = names.length === 0;
+  const plugName = ['plug', 'port'].find((name) => names.includes(name));
+  const isFixed = 'plug' in parameters || 'port' in parameters;
+  const lines: [string, string][] = [];
+  if (plugName === undefined || names.includes('nodename')) lines.push(['nodename', target]);
+  if (plug !== undefined || (!isFixed && (plugName !== undefined || isUnknown)))
+    lines.push([plugName ?? 'plug', plug ?? target]);
+  return lines;
 }
 
 /**
@@ -34,10 +50,14 @@ export function plugParameter(metadata: AgentMetadata | null): 'plug' | 'port' {
 const wantsKey = (metadata: AgentMetadata | null): boolean =>
   metadata?.parameters.some(({ name }) => name === 'key') ?? false;
 
-/** Returns the action to send to the agent: `reboot` instead of `off` if the agent cannot power a node off. */
-function effectiveAction(action: FenceAction, metadata: AgentMetadata | null): string {
+/** The action that replaces one that the agent lacks. No query is ever replaced by an action that switches power. */
+const SUBSTITUTES: Readonly<Partial<Record<FenceAction, string>>> = { off: 'reboot', status: 'monitor' };
+
+/** Returns the action to send to the agent. */
+export function effectiveAction(action: FenceAction, metadata: AgentMetadata | null): string {
   const names = metadata?.actions.map(({ name }) => name) ?? [];
-  return action === 'off' && names.includes('reboot') && !names.includes('off') ? 'reboot' : action;
+  const substitute = SUBSTITUTES[action];
+  return substitute !== undefined && names.includes(substitute) && !names.includes(action) ? substitute : action;
 }
 
 /** The agents' own limits for a login and for each reply. Pacemaker turns them off, so that only its timeout counts. */
@@ -58,19 +78,14 @@ function raisedTimeouts({ parameters, timeoutMs }: FenceRequest, metadata: Agent
     .map(({ name }) => [name, String(seconds)]);
 }
 
-/**
- * Returns the text for the agent's stdin, or the reason why the request cannot be encoded. The target's name is always
- * sent as `nodename`; `plug` (or `port`) is sent unless the device has a fixed value for it.
- */
+/** Returns the text for the agent's stdin, or the reason why the request cannot be encoded. */
 export function fenceInput(
   request: FenceRequest,
   metadata: AgentMetadata | null,
 ): { readonly text: string } | { readonly refused: string } {
   const lines: [name: string, value: string][] = [['action', effectiveAction(request.action, metadata)]];
   if (request.target !== undefined) {
-    lines.push(['nodename', request.target]);
-    const fixed = 'plug' in request.parameters || 'port' in request.parameters;
-    if (!fixed || request.plug !== undefined) lines.push([plugParameter(metadata), request.plug ?? request.target]);
+    lines.push(...targetLines(request, metadata));
     const key = request.plug ?? request.targetId?.toString(16);
     if (wantsKey(metadata) && key !== undefined && !('key' in request.parameters)) lines.push(['key', key]);
   }
@@ -94,7 +109,7 @@ export function fenceInput(
 }
 
 /** True if the exit code means that `action` succeeded. */
-export const fenceSucceeded = (action: FenceAction, exitCode: number): boolean =>
+export const fenceSucceeded = (action: string, exitCode: number): boolean =>
   exitCode === 0 || (action === 'status' && exitCode === POWER_OFF);
 
 /** The "off" reply printed by the fence agents' shared library, and by `fence_virt` and similar agents. */
@@ -120,7 +135,7 @@ export function fencePower(
   metadata: AgentMetadata | null,
   answer: { readonly exitCode: number; readonly stdout: string },
 ): FenceResult['power'] {
-  if (action !== 'status' || !reportsPowerState(metadata)) return 'unknown';
+  if (effectiveAction(action, metadata) !== 'status' || !reportsPowerState(metadata)) return 'unknown';
   if (answer.exitCode === POWER_ON) return 'on';
   return answer.exitCode === POWER_OFF && SAYS_OFF.test(answer.stdout) ? 'off' : 'unknown';
 }

@@ -4,7 +4,7 @@
  * An action succeeds only if the agent exits in time and reports success. After a timeout, a signal or a failure to run
  * the agent, the target's state is unknown.
  */
-import { errorMessage, type Log, NyxError, quoted, t, within } from '@nyx/foundation';
+import { errorMessage, type Log, listed, NyxError, quoted, t, within } from '@nyx/foundation';
 import {
   type FenceExecutor,
   type FenceRequest,
@@ -14,7 +14,7 @@ import {
 } from '../contract.ts';
 import type { AgentMetadata } from '../core/agent-metadata.ts';
 import { errorSummaryLine } from '../core/error-summary-line.ts';
-import { fenceInput, fencePower, fenceSucceeded } from '../core/fence-protocol.ts';
+import { defaultsOf, effectiveAction, fenceInput, fencePower, fenceSucceeded } from '../core/fence-protocol.ts';
 import { type FenceInvocation, hideIpmiPassword } from '../core/ipmi-password.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { printableTail } from '../core/printable-text.ts';
@@ -29,6 +29,7 @@ import {
   startAgentProcess,
 } from './agent-process.ts';
 import type { MetadataReader } from './metadata-reader.ts';
+import { NameLookups } from './name-lookups.ts';
 import { OPERATION_MARKER, type OperationRecords } from './operation-records.ts';
 
 /** The fraction of an action's timeout that may be spent reading the agent's metadata. */
@@ -53,7 +54,10 @@ function quotedError(output: string): string {
   return line && quoted(line);
 }
 
-type Ending = Pick<FenceResult, 'status' | 'power' | 'exitCode' | 'exitReason' | 'stdoutTail' | 'stderrTail'>;
+type Ending = Pick<
+  FenceResult,
+  'status' | 'power' | 'lacksStatus' | 'exitCode' | 'exitReason' | 'stdoutTail' | 'stderrTail'
+>;
 
 function ending(status: OperationStatus, exitReason: string): Ending {
   const exitCode = status === 'not-installed' ? OCF_EXIT.notInstalled : OCF_EXIT.genericError;
@@ -68,11 +72,16 @@ function endingOf(request: FenceRequest, metadata: AgentMetadata | null, outcome
   const secrets = secretValues(request);
   const stdoutTail = printableTail(outcome.stdout, OUTPUT_TAIL_MAX, secrets);
   const stderrTail = printableTail(outcome.stderr, OUTPUT_TAIL_MAX, secrets);
-  const output = { stdoutTail, stderrTail };
+  const action = effectiveAction(request.action, metadata);
+  const output = {
+    stdoutTail,
+    stderrTail,
+    ...(request.action === 'status' && action !== 'status' && { lacksStatus: true as const }),
+  };
   const { end } = outcome;
   switch (end.kind) {
     case 'exited': {
-      const hasSucceeded = fenceSucceeded(request.action, end.exitCode);
+      const hasSucceeded = fenceSucceeded(action, end.exitCode);
       const errorLine =
         quotedError(stderrTail) || quotedError(stdoutTail) || t`${request.agent} exited with code ${end.exitCode}`;
       const power = fencePower(request, metadata, { exitCode: end.exitCode, stdout: stdoutTail });
@@ -89,11 +98,20 @@ function endingOf(request: FenceRequest, metadata: AgentMetadata | null, outcome
   }
 }
 
+/** Puts the cause first, because the reason may be shortened. */
+function withFailedLookups(ended: Ending, names: readonly string[]): Ending {
+  if (names.length === 0 || (ended.status !== 'done' && ended.status !== 'timed-out')) return ended;
+  const exitReason = t`the DNS lookup of ${listed(names)} failed, so add its address to /etc/hosts or repair the name server: ${ended.exitReason}`;
+  return { ...ended, exitReason };
+}
+
 export class NodeFenceExecutor implements FenceExecutor {
   readonly #parts: FenceExecutorParts;
   readonly #running = new Map<string, Running>();
+  readonly #lookups: NameLookups;
 
   constructor(parts: FenceExecutorParts) {
+    this.#lookups = new NameLookups(parts.surroundings.clock);
     this.#parts = parts;
   }
 
@@ -103,15 +121,16 @@ export class NodeFenceExecutor implements FenceExecutor {
     const running: Running = { process: null, isCancelled: false };
     const isDuplicate = this.#running.has(request.operationId);
     if (!isDuplicate) this.#running.set(request.operationId, running);
-    const result = isDuplicate
+    const failedLookups = this.#lookups.begin(request);
+    const ended = isDuplicate
       ? ending('error', t`an operation with the ID ${request.operationId} is already in progress`)
       : await this.#performInTime(request, running).catch((error: unknown) =>
           ending('error', t`${request.agent} could not be run: ${errorMessage(error)}`),
         );
     if (!isDuplicate) this.#running.delete(request.operationId);
     const { operationId, device, action, target = null } = request;
-    const isDone = result.status === 'done';
-    const succeeded = isDone && fenceSucceeded(action, result.exitCode);
+    const succeeded = ended.status === 'done' && fenceSucceeded(ended.lacksStatus ? 'monitor' : action, ended.exitCode);
+    const result = succeeded ? ended : withFailedLookups(ended, failedLookups());
     const durationMs = clock.nowMs() - startedMs;
     this.#log(request, result, succeeded, durationMs);
     return { operationId, device, action, target, succeeded, durationMs, ...result };
@@ -125,9 +144,10 @@ export class NodeFenceExecutor implements FenceExecutor {
     return true;
   }
 
-  async prepare(agent: string): Promise<void> {
+  async prepare(agent: string): Promise<Readonly<Record<string, string | null>> | null> {
     const file = await findFenceAgent(this.#parts.searchPath, agent);
-    if (!('missing' in file)) await this.#parts.reader.read(agent, file);
+    const metadata = 'missing' in file ? null : await this.#parts.reader.read(agent, file);
+    return metadata === null || metadata instanceof NyxError ? null : defaultsOf(metadata);
   }
 
   async close(): Promise<void> {

@@ -5,7 +5,7 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { resolveHostNames } from '@nyx/doctor/this-host';
+import { readHostsFile, resolveHostNames } from '@nyx/doctor/this-host';
 import { marked, NyxError, withoutCommandMarks } from '@nyx/foundation';
 import { createFile, ensureOwnDirectory, replaceFile } from '@nyx/foundation/files';
 import type { ImportedCluster } from '@nyx/import';
@@ -84,9 +84,10 @@ async function convert(named: string | undefined, options: GivenOptions, beside:
   const zone = await readTimeZone(options.value('time-zone'), named === undefined);
   const source = await readSource(named, options);
   const addresses = await resolveHostNames(hostNamesToImport(source));
+  const hosts = await readHostsFile();
   const host = named === undefined ? await readHostFindings() : undefined;
   const [nowMs, acceptsDataLoss] = [Date.now(), hasConsented || options.has('accept-data-loss')];
-  const imported = importCluster({ ...source, addresses, host, acceptsDataLoss, beside, nowMs, timeZone: zone });
+  const imported = importCluster({ ...source, addresses, hosts, host, acceptsDataLoss, beside, nowMs, timeZone: zone });
   const { isComplete, account, risks, retried, validationErrors, timeZone, compared } = imported;
   const simulate = crmSimulate({ nowMs, utcOffsetMs: utcOffsetMs(nowMs, zone.name) });
   const failures = compared && (await compareFailures(compared, simulate));

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type ClusterConfiguration, SECRETS_DIRECTORY, secretsNamed } from '@nyx/config';
-import { resolveHostNames } from '@nyx/doctor/this-host';
+import { readHostsFile, resolveHostNames } from '@nyx/doctor/this-host';
 import { listedInFull } from '@nyx/foundation';
 import { asManaging, hostNamesToImport, importCluster, importObstacles, withNewImport } from '@nyx/import';
 import { MIB, readInputFile } from '../arguments/input-file.ts';
@@ -19,6 +19,7 @@ export async function importRunning({ options }: Handover, current: ClusterConfi
   return importCluster({
     ...source,
     addresses: await resolveHostNames(hostNamesToImport(source)),
+    hosts: await readHostsFile(),
     host: await readHostFindings(),
     timeZone: await readTimeZone(current.timeZone ?? null, true),
     acceptsDataLoss: options.has('accept-data-loss') || Boolean(current.defaults.acceptsDataLoss),

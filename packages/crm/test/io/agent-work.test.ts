@@ -51,7 +51,7 @@ function slowDevices(kernel: KernelAnswer = 'silent') {
             asked.push({ request, end });
           }),
         cancel: (operationId) => cancelled.push(operationId) > 0,
-        prepare: () => Promise.resolve(),
+        prepare: () => Promise.resolve(null),
       },
       describeAgent: () => Promise.resolve(null),
       resolveSecret: (name) => (name === 'on-hung-disk' ? new Promise<string>(() => {}) : (secrets.get(name) ?? '')),

@@ -208,7 +208,7 @@ export class ManagerFixture {
       fencing: {
         execute: (request) => this.fence(request),
         cancel: () => false,
-        prepare: () => Promise.resolve(),
+        prepare: () => Promise.resolve(null),
       },
       alerts: {
         send: (alert) => {

@@ -6,7 +6,7 @@
 import { IPMI_AGENTS } from '@nyx/agents/contract';
 import type { ClusterConfiguration } from '@nyx/config';
 import type { DeviceTest, TestReport } from '@nyx/contract';
-import { joinSentences, t, withPeriod } from '@nyx/foundation';
+import { hostsEntryCommand, joinSentences, t, withPeriod } from '@nyx/foundation';
 import type { HostFacts } from './facts.ts';
 
 interface AskingHost {
@@ -38,6 +38,8 @@ export function usualFix(answer: DeviceAnswer, configuration: ClusterConfigurati
   if (failure === '' && !isSlow(answer)) return null;
   // The agent has not run, for example because a secret is missing.
   if (answer.durationMs === 0) return null;
+  // The failure already names the lookup, and the agent has never reached the device.
+  if (answer.dnsNames?.some(({ address }) => address === null)) return null;
   if (agent === 'fence_virsh' && failure !== '')
     return t`If the guest names on the hypervisor differ from the node names, map them with the fence device's \`plugs\` setting.`;
   if (!IPMI_AGENTS.test(agent)) return null;
@@ -65,7 +67,14 @@ export function usualFix(answer: DeviceAnswer, configuration: ClusterConfigurati
 }
 
 function attemptOf(node: string, answer: DeviceAnswer, hosts: readonly AskingHost[]): TestReport['attempts'][number] {
-  const { target, failure, power, durationMs } = answer;
+  const { agent, target, failure, power, durationMs } = answer;
+  if (answer.lacksStatus) {
+    const message =
+      failure === ''
+        ? t`${node} checked the device for ${target} in ${Math.round(durationMs)} ms. ${agent} reports no power status`
+        : t`${node} could not check the device for ${target}: ${failure}`;
+    return { works: failure === '', message };
+  }
   if (failure !== '')
     return { works: false, message: t`${node} could not get the power status of ${target}: ${failure}` };
   const summary = t`${node} got the power status of ${target} in ${Math.round(durationMs)} ms`;
@@ -78,11 +87,17 @@ function attemptOf(node: string, answer: DeviceAnswer, hosts: readonly AskingHos
   return { works: true, message: power === undefined ? summary : t`${summary}: ${power}` };
 }
 
+const dnsWarnings = (node: string, { dnsNames = [] }: DeviceAnswer): readonly string[] =>
+  dnsNames.map(
+    ({ name, address }) =>
+      t`Warning: ${node} needs a name server to resolve ${name}, so it cannot fence while DNS is down. Add the name to /etc/hosts: [[${node}# ${hostsEntryCommand(name, address)}]]`,
+  );
+
 const attemptsAbout = (device: string, target: string, hosts: readonly AskingHost[]) =>
   hosts.flatMap(({ node, facts }) =>
     facts.devices
       .filter((answer) => answer.device === device && answer.target === target)
-      .map((answer) => ({ answer, attempt: attemptOf(node, answer, hosts) })),
+      .map((answer) => ({ node, answer, attempt: attemptOf(node, answer, hosts) })),
   );
 
 /** Returns the test result for the operator, with the usual fix for each reply that failed or was slow. */
@@ -93,9 +108,11 @@ export function deviceReport(
   configuration: ClusterConfiguration | null,
 ): TestReport {
   const attempts = targets.flatMap((target) => {
-    const made = attemptsAbout(device, target, hosts).map(({ answer, attempt }) => {
-      const fix = usualFix(answer, configuration);
-      return fix === null ? attempt : { ...attempt, message: joinSentences([withPeriod(attempt.message), fix]) };
+    const made = attemptsAbout(device, target, hosts).map(({ node, answer, attempt }) => {
+      const advice = [usualFix(answer, configuration) ?? [], dnsWarnings(node, answer)].flat();
+      return advice.length === 0
+        ? attempt
+        : { ...attempt, message: joinSentences([withPeriod(attempt.message), ...advice]) };
     });
     return made.length > 0
       ? made

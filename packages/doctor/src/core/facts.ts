@@ -58,6 +58,10 @@ const DeviceAnswer = Type.Object({
   failure: Type.String(),
   /** The reported power state, if the query succeeded. */
   power: Type.Optional(Type.Union([Type.Literal('on'), Type.Literal('off')])),
+  /** The agent has no `status` action, and was asked for `monitor` instead. */
+  lacksStatus: Type.Optional(Type.Boolean()),
+  /** The device's host names that the host's /etc/hosts lacks, each with its address if the lookup succeeded. */
+  dnsNames: Type.Optional(Type.Array(Type.Object({ name: Type.String(), address: Nullable(Type.String()) }))),
   durationMs: Type.Number({ minimum: 0 }),
 });
 

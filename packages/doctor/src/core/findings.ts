@@ -70,9 +70,10 @@ function passedChecks(examined: Examined): readonly string[] {
   const devices = hosts.flatMap(({ node, facts }) =>
     facts.devices
       .filter((answer) => answer.failure === '' && !isFalselyOff(answer, hosts))
-      .map(
-        ({ device, target, durationMs }) =>
-          t`${node} queried the power status of ${target} through ${device} in ${describeDuration(durationMs)}`,
+      .map(({ device, target, durationMs, lacksStatus }) =>
+        lacksStatus
+          ? t`${node} checked ${device} for ${target} in ${describeDuration(durationMs)}; its agent reports no power status`
+          : t`${node} queried the power status of ${target} through ${device} in ${describeDuration(durationMs)}`,
       ),
   );
   return [

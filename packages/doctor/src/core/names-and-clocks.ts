@@ -1,5 +1,5 @@
 /** Findings about host name resolution and clock skew. */
-import { describeDuration, listed, t } from '@nyx/foundation';
+import { describeDuration, hostsEntryCommand, listed, t } from '@nyx/foundation';
 import type { Examined, FindingKind, Occurrence } from './finding-kind.ts';
 
 /**
@@ -64,6 +64,25 @@ const nameElsewhere: FindingKind = {
     ),
 };
 
+const fencingNeedsDns: FindingKind = {
+  severity: 'warning',
+  commands: {
+    untriedBecause: 'automated tests cannot try the suggested command, because their hosts have no name server',
+  },
+  look: ({ hosts }) =>
+    hosts.flatMap(({ node, facts }) => {
+      const uses = facts.devices.flatMap(({ device, dnsNames = [] }) => dnsNames.map((each) => ({ device, ...each })));
+      return [...Map.groupBy(uses, ({ name }) => name)].map(([name, same]) => ({
+        nodes: [node],
+        message: t`${node} needs a name server to resolve ${name}, the address of ${listed([...new Set(same.map(({ device }) => device))])}: while DNS is down, that device cannot fence`,
+        remedy: t`Add the name to /etc/hosts, or give the fence device an IP address.`,
+        commands: [
+          { node, command: hostsEntryCommand(name, same.find(({ address }) => address !== null)?.address ?? null) },
+        ],
+      }));
+    }),
+};
+
 const drbdHostRenamed: FindingKind = {
   severity: 'fault',
   look: ({ hosts }) =>
@@ -101,6 +120,7 @@ const clockDiffers: FindingKind = {
 export const NAMES_AND_CLOCKS = {
   'name-unknown': nameUnknown,
   'name-elsewhere': nameElsewhere,
+  'fencing-needs-dns': fencingNeedsDns,
   'drbd-host-renamed': drbdHostRenamed,
   'clock-differs': clockDiffers,
 } as const satisfies Readonly<Record<string, FindingKind>>;

@@ -22,7 +22,7 @@ import {
   useOf,
 } from '@nyx/config';
 import type { ConfigurationProblem } from '@nyx/contract';
-import { isNyxError, t, within } from '@nyx/foundation';
+import { deviceHostNames, isNyxError, namesOutsideHostsFile, t, within } from '@nyx/foundation';
 import { isReadFault } from '@nyx/foundation/files';
 import type { RingStatus } from '@nyx/membership/client';
 import { readKeyFile } from '@nyx/membership/key-file';
@@ -43,7 +43,7 @@ import {
 } from './host-networks.ts';
 import { cyclicUnits } from './ordering-cycles.ts';
 import { canSwapToDisk } from './swap.ts';
-import { isVirtualMachine } from './this-host.ts';
+import { isVirtualMachine, readHostsFile } from './this-host.ts';
 import { witnessFacts } from './witness-facts.ts';
 
 const UNPRIVILEGED_PORT_START = '/proc/sys/net/ipv4/ip_unprivileged_port_start';
@@ -257,10 +257,27 @@ export async function deviceAnswers(
     // Do not query a misconfigured device: its agent would reply, and the reply would look like a successful test.
     const problem = defects.get(device)?.problem;
     return [
-      problem === undefined ? askDevice(look, use, target) : { device, agent, target, failure: problem, durationMs: 0 },
+      problem === undefined
+        ? examineDevice(look, use, target)
+        : { device, agent, target, failure: problem, durationMs: 0 },
     ];
   });
   return Promise.all(asked);
+}
+
+async function examineDevice(
+  look: Pick<HostCheckContext, 'fencing' | 'resolveSecret'>,
+  use: DeviceUse,
+  target: string,
+): Promise<HostFacts['devices'][number]> {
+  const [answer, dnsNames] = await Promise.all([askDevice(look, use, target), dnsNamesOf(use, target)]);
+  return dnsNames.length === 0 ? answer : { ...answer, dnsNames };
+}
+
+async function dnsNamesOf({ parameters, plug }: DeviceUse, target: string) {
+  const names = deviceHostNames(parameters, [plug ?? parameters.plug ?? parameters.port ?? target]);
+  const outside = names.length === 0 ? [] : namesOutsideHostsFile(names, await readHostsFile());
+  return Promise.all(outside.map(async (name) => ({ name, address: (await addressesNamed(name))?.[0] ?? null })));
 }
 
 async function askDevice(
@@ -273,7 +290,7 @@ async function askDevice(
     const values = Object.entries(secrets).map(async ([name, secret]) => [name, await resolveSecret(secret)] as const);
     const known = Object.fromEntries(await Promise.all(values));
     checks += 1;
-    const { succeeded, power, exitCode, exitReason, status, durationMs } = await fencing.execute({
+    const { succeeded, power, lacksStatus, exitCode, exitReason, status, durationMs } = await fencing.execute({
       operationId: `doctor-${device}-${target}-${checks}`,
       device,
       agent,
@@ -291,7 +308,13 @@ async function askDevice(
     const problem = works
       ? ''
       : exitReason || t`the fence agent ended with status ${status} and did not report a power state`;
-    return { ...result, failure: problem, durationMs, ...(isKnown ? { power } : {}) };
+    return {
+      ...result,
+      failure: problem,
+      durationMs,
+      ...(isKnown ? { power } : {}),
+      ...(lacksStatus && { lacksStatus }),
+    };
   } catch (error) {
     return { ...result, failure: isNyxError(error) ? error.message : String(error), durationMs: 0 };
   }

@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { hostname, networkInterfaces } from 'node:os';
 import { type HostIdentity, isHostName, isLoopback, linkNames, withLinkAddresses } from '@nyx/config';
+import { HOSTS_FILE } from '@nyx/foundation';
 import { replaceFile, trustedRealPath } from '@nyx/foundation/files';
 import { printed } from './host-networks.ts';
 
@@ -50,6 +51,9 @@ export async function resolveHostNames(names: readonly string[]): Promise<Readon
   });
   return new Map((await Promise.all(entries)).flat());
 }
+
+/** Returns the text of /etc/hosts, which is empty if the file cannot be read. */
+export const readHostsFile = (): Promise<string> => readFile(HOSTS_FILE, 'utf8').catch(() => '');
 
 /** Replaces the host names under `links` with addresses. A name without an address stays, and fails validation. */
 export async function resolveLinks(document: string, note: (sentence: string) => void): Promise<string> {
