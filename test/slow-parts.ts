@@ -27,6 +27,7 @@ export const MINUTES: Readonly<Record<string, number>> = {
   [inLab('operation/getting-started')]: 4,
   'packages/agents/test/builtin-parity.test.ts': 4,
   [inLab('recipes/database-add')]: 4,
+  [inLab('packaging/fence-agent-metadata')]: 4,
   'packages/agents/test/mariadb-driver.test.ts': 3,
   [inLab('operation/replacing')]: 3,
   [inLab('operation/doctor')]: 3,

@@ -89,6 +89,7 @@ export {
 export { exclusiveRole } from './model/exclusive-role.ts';
 export { deviceDefects, isFabricAgent, needsUnfencing, plugsOf } from './model/fence-agents.ts';
 export * from './model/fence-devices.ts';
+export * from './model/fence-order-time.ts';
 export { type FloatingAddress, floatingAddresses, isAddressAgent } from './model/floating-addresses.ts';
 export { type HostIdentity, nodeNamedLike, nodeOfHost } from './model/host-identity.ts';
 export * from './model/instances.ts';

@@ -10,7 +10,7 @@ import type {
   OrderEnd,
   RebuildProgress,
 } from '@nyx/agents/contract';
-import type { DeviceUse, NeededSecret, WitnessLocation } from '@nyx/config';
+import type { DeviceUse, FenceAgentDefaults, NeededSecret, WitnessLocation } from '@nyx/config';
 import type {
   ClusterCommand,
   CommandAcceptance,
@@ -178,6 +178,7 @@ export type InputBody =
     }
   | { readonly type: 'witness-answer'; readonly id: number; readonly answer: WitnessAnswer }
   | MessageOf<'device-checked'>
+  | { readonly type: 'fence-agent-described'; readonly agent: string; readonly defaults: FenceAgentDefaults }
   | ({ readonly type: 'device-tested' } & DeviceTest)
   /**
    * `off`: all devices of the level report the host as off. `on`: all replied, and at least one reports it as on.

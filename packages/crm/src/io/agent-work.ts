@@ -226,7 +226,8 @@ export class AgentRunner {
     this.#checkCount += 1;
     const operationId = `check-${device}-${this.#checkCount}`;
     try {
-      await this.#ports.fencing.prepare(agent);
+      const defaults = await this.#ports.fencing.prepare(agent);
+      if (defaults) this.#feed({ type: 'fence-agent-described', agent, defaults });
       const secrets = await this.#secretsOf(work);
       for (const [parameter, name] of Object.entries(work.secrets)) this.#checkedSecrets.set(name, secrets[parameter]);
       const result = await this.#ports.fencing.execute({

@@ -24,6 +24,7 @@ import { instanceHistory, operationsInFlight } from '../replicated/state/instanc
 import { AttributeHandler } from './attribute-handler.ts';
 import { FenceAgentRuns } from './fencing/agent-runs.ts';
 import { HolderWatch } from './fencing/holder-watch.ts';
+import { OrderTimeReports } from './fencing/order-time-reports.ts';
 import { PowerCheckHandler } from './fencing/power-check-handler.ts';
 import { LaunchRetries } from './launch-retries.ts';
 import { OpenOperations } from './open-operations.ts';
@@ -34,6 +35,7 @@ type LocalReport = Input &
     | 'operation-ended'
     | 'recurring-report'
     | 'fence-ended'
+    | 'fence-agent-described'
     | 'device-checked'
     | 'device-secret-changed'
     | 'device-tested'
@@ -82,6 +84,7 @@ export class LocalWorkHandler {
   #nextUnfencing: UnfencingOrder | null = null;
 
   readonly #attributes: AttributeHandler;
+  readonly #orderTimes: OrderTimeReports;
   readonly powerChecks: PowerCheckHandler;
   readonly launchRetries: LaunchRetries;
   readonly operations: OpenOperations;
@@ -91,6 +94,7 @@ export class LocalWorkHandler {
     this.operations = new OpenOperations(checkpoint);
     this.#attributes = new AttributeHandler(self);
     this.launchRetries = new LaunchRetries(self);
+    this.#orderTimes = new OrderTimeReports(self);
     this.powerChecks = new PowerCheckHandler(self);
     this.fenceAgents = new FenceAgentRuns(self, this.powerChecks);
   }
@@ -190,6 +194,8 @@ export class LocalWorkHandler {
       }
       case 'write-attributes':
         return this.#attributes.write(input, replica, effects);
+      case 'fence-agent-described':
+        return this.#orderTimes.take(input, replica, effects);
       case 'device-checked': {
         const { device, working, reason, durationMs } = input;
         // The check of a node that cannot launch agents says nothing about the device.
@@ -263,6 +269,7 @@ export class LocalWorkHandler {
     this.launchRetries.follow(replica, effects);
     this.fenceAgents.follow(replica, effects);
     this.holder.follow(replica, effects);
+    this.#orderTimes.follow(replica, effects);
     this.#cancelMigrationsToFenced(state, effects);
     this.powerChecks.follow(replica, effects);
     const missing = configuredAgents(configuration).filter(

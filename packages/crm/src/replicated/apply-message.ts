@@ -79,6 +79,7 @@ import { applyDeviceChecked, applyDeviceTested, applyPowerChecked } from './appl
 import { applyFencing } from './apply/nodes/fencing.ts';
 import { applyCaughtUp } from './apply/nodes/manager-restart.ts';
 import { applyDiverged, applyFault, applyObserved } from './apply/nodes/observations.ts';
+import { applyOrderTimes, applyOrderTimesSeen } from './apply/nodes/order-times.ts';
 import { applyOverdue, determineDc } from './apply/nodes/presence.ts';
 import { applyUnfencing } from './apply/nodes/unfencing.ts';
 import { noteRecorded } from './enter-partition.ts';
@@ -209,6 +210,8 @@ const ADMISSION: { readonly [Type in OrderedBody['type']]: Rule<MessageOf<Type>>
   'launch-check': always,
   'device-checked': always,
   'device-tested': always,
+  'order-times': always,
+  'order-times-seen': inThisEpoch,
   observed: always,
   described: always,
   diverged: always,
@@ -271,6 +274,8 @@ const HANDLERS: { readonly [Type in Handled]: Handler<MessageOf<Type>> } = {
   'device-checked': applyDeviceChecked,
   'device-tested': applyDeviceTested,
   'power-checked': applyPowerChecked,
+  'order-times': applyOrderTimes,
+  'order-times-seen': applyOrderTimesSeen,
   observed: applyObserved,
   described: applyDescribed,
   diverged: applyDiverged,

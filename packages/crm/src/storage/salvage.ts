@@ -26,6 +26,7 @@ const KEPT_FIELDS: readonly (keyof ClusterState)[] = [
   'formerNodes',
   // A fence device that has lied stays untrusted.
   'devices',
+  'orderTimes',
   // The event log, and the alerts that are still to be sent.
   'reporting',
   'acknowledgments',

@@ -269,8 +269,11 @@ it.each([
   ['timeout: 60s, parameters: { power_timeout: 0 }', true, 60_000],
   ['timeout: 9s, with: [second]', true, 20_000],
 ])('an order of a device with %s, whose agent has ended: %s, settles in %i ms', (keys, hasAgentEnded, ms) => {
-  const configuration = configurationOf({ fencing: `{ second: { ${POWER} }, bmc: { ${POWER}, ${keys} } }` });
-  expect(['bmc', 'gone'].map((device) => settlingMs(configuration, { device, hasAgentEnded }))).toEqual([ms, 20_000]);
+  const { state, configuration } = cluster({ fencing: `{ second: { ${POWER} }, bmc: { ${POWER}, ${keys} } }` });
+  expect(['bmc', 'gone'].map((device) => settlingMs({ state, configuration }, { device, hasAgentEnded }))).toEqual([
+    ms,
+    20_000,
+  ]);
 });
 
 it('a level usually answers in the median time of its slowest device', () => {

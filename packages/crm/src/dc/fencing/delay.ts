@@ -18,7 +18,8 @@
  * Safety does not depend on these delays, because no resource is taken over until fencing has been verified. A delay
  * that is too short can power off the wrong node, or both nodes.
  *
- * Each node computes the turns of both, so a change to their order or length needs a feature level.
+ * Each node computes the turns of both, so a change to their order or length needs a feature level. The times that the
+ * agents need are replicated data too, and change in steps: see `replicated/state/order-times.ts`.
  */
 
 import {
@@ -28,6 +29,7 @@ import {
   type FenceDevice,
   fencingLevelOf,
   levelDefect,
+  POWER_TIMEOUT_DEFAULT_MS,
   replicatedDisks,
   stagesOf,
   suspicionTimeoutOf,
@@ -43,6 +45,7 @@ import {
 } from '../../replicated/state/cluster-state.ts';
 import type { UnsettledOrder } from '../../replicated/state/fencing-operation.ts';
 import { type Fitness, unfitReason } from '../../replicated/state/fitness.ts';
+import { type DeviceTimes, longestTimes, NO_ORDER_TIMES, timeIn } from '../../replicated/state/order-times.ts';
 import { claimantOf } from '../../replicated/state/overrides.ts';
 import { usesFenceRace } from '../../replicated/state/witness-terms.ts';
 import { type Phrase, phrase, phraseText } from '../../reporting/phrases.ts';
@@ -88,12 +91,12 @@ export const QUERY_WAIT_MAX_MS = 3000;
 const POWER_OFF_LATENCY_MS = 2000;
 /** The next `off` is assumed to take at most this multiple of the slowest recent one. */
 const OFF_MARGIN = 1.5;
-/** The default of the fence agents' parameter `power_timeout`: how long they wait for the power to change. */
-const POWER_TIMEOUT_DEFAULT_S = 20;
 /** The window for orders at the beginning of a turn, in addition to the time for a pending query and a new one. */
 const WINDOW_MS = 2500;
 /** The time in that window that is reserved for a status query, in addition to its usual duration. */
 const RESPONSE_MS = 500;
+/** The rounds that the lower ID keeps during a change of the order times. They include its first turn in every case. */
+const ROUNDS_DURING_CHANGE = 3;
 
 /**
  * Returns why this node could not serve clients without its peer, or `null`. An unfit node keeps a running service,
@@ -126,9 +129,9 @@ function firstRoundOf(tie: TieBreak): number {
 }
 
 /** When this node's turns begin after the grace period, up to the first that repeats; see {@link Turns}. */
-function turnBeginsMs(tie: TieBreak, { ofSelf, ofPeer }: FencingTimes): readonly number[] {
+function turnBeginsMs(tie: TieBreak, { ofSelf, ofPeer, skippedRounds = 0 }: FencingTimes): readonly number[] {
   const goesFirst = (round: number): boolean => (round === 0 ? holdsMore(tie) : tie.selfId < tie.peerId);
-  const first = firstRoundOf(tie);
+  const first = skippedRounds + firstRoundOf(tie);
   const rounds = first === 0 ? [0, 1] : [first];
   return rounds.map((round) => round * (ofSelf.ms + ofPeer.ms) + (goesFirst(round) ? 0 : ofSelf.ms));
 }
@@ -137,17 +140,35 @@ function turnBeginsMs(tie: TieBreak, { ofSelf, ofPeer }: FencingTimes): readonly
 export interface FencingTimes {
   readonly ofSelf: FencingDelay;
   readonly ofPeer: FencingDelay;
+  /** The first rounds, in which the peer may still follow other times. */
+  readonly skippedRounds?: number;
+  /** The number of rounds after which the peer may follow other times. */
+  readonly roundCount?: number;
 }
 
-export const fencingTimesOf = (
+export function fencingTimesOf(
   state: ClusterState,
   configuration: ClusterConfiguration,
   { self, peer }: { readonly self: string; readonly peer: string },
   detectionSkewMs: number,
-): FencingTimes => ({
-  ofSelf: fencingTimeOf(state, configuration, self, detectionSkewMs),
-  ofPeer: fencingTimeOf(state, configuration, peer, detectionSkewMs),
-});
+): FencingTimes {
+  const lengthsWith = (times: DeviceTimes): FencingTimes => ({
+    ofSelf: fencingTimeOf({ state, configuration, times }, self, detectionSkewMs),
+    ofPeer: fencingTimeOf({ state, configuration, times }, peer, detectionSkewMs),
+  });
+  const { agreed, change } = state.orderTimes ?? NO_ORDER_TIMES;
+  const before = lengthsWith(agreed);
+  if (change === null) return before;
+  const after = lengthsWith(change.next);
+  if (after.ofSelf.ms === before.ofSelf.ms && after.ofPeer.ms === before.ofPeer.ms) return before;
+  const idOf = (name: string): number => findNode(state, name)?.id ?? 0;
+  if (idOf(self) < idOf(peer))
+    return change.step === 'switched' ? after : { ...before, roundCount: ROUNDS_DURING_CHANGE };
+  if (change.step === 'proposed') return before;
+  return { ...after, skippedRounds: Math.ceil((ROUNDS_DURING_CHANGE * roundMsOf(before)) / roundMsOf(after)) };
+}
+
+const roundMsOf = ({ ofSelf, ofPeer }: FencingTimes): number => ofSelf.ms + ofPeer.ms;
 
 /** Estimates use the median, because a check that was slowed by a busy host says nothing about the device. */
 function medianOf(durationsMs: readonly number[]): number | null {
@@ -163,11 +184,15 @@ export const checkMsOf = ({ state, configuration }: ConfiguredState, device: Fen
     ),
   );
 
-/** The longest time from an order to its effect that the agent accepts. A slower device counts as broken. */
-function powerTimeoutMs({ parameters, timeoutMs }: FenceDevice): number {
-  const limitMs = 1000 * Number(parameters.power_timeout ?? POWER_TIMEOUT_DEFAULT_S);
+/** The time from an order to its effect that feature level 1 assumes. The stored order times can only extend it. */
+export function assumedLimitMs({ parameters, timeoutMs }: FenceDevice): number {
+  const limitMs = 1000 * Number(parameters.power_timeout ?? POWER_TIMEOUT_DEFAULT_MS / 1000);
   return limitMs > 0 ? Math.min(timeoutMs, limitMs) : timeoutMs;
 }
+
+/** The longest time from an order to its effect that the agent accepts. A slower device counts as broken. */
+const limitMsOf = (times: DeviceTimes, device: FenceDevice): number =>
+  Math.max(assumedLimitMs(device), timeIn(times, device.id).limitMs);
 
 /** The time that a fencing level takes if each of its devices takes `msOf`. */
 const levelTotal = (configuration: ClusterConfiguration, device: FenceDevice, msOf: (each: FenceDevice) => number) =>
@@ -175,12 +200,19 @@ const levelTotal = (configuration: ClusterConfiguration, device: FenceDevice, ms
 
 /** For how long an order with an unknown outcome can still take effect, in milliseconds. */
 export function settlingMs(
-  configuration: ClusterConfiguration,
+  { state, configuration }: ConfiguredState,
   order: Pick<UnsettledOrder, 'device' | 'hasAgentEnded'>,
 ): number {
   const device = configuration.fencing.devices.find(({ id }) => id === order.device);
-  if (!device) return POWER_TIMEOUT_DEFAULT_S * 1000;
-  return levelTotal(configuration, device, (each) => powerTimeoutMs(each) + (order.hasAgentEnded ? 0 : each.timeoutMs));
+  if (!device) return POWER_TIMEOUT_DEFAULT_MS;
+  // No peer relies on this time, so a report counts before it is agreed.
+  const { agreed, reported } = state.orderTimes ?? NO_ORDER_TIMES;
+  const times = longestTimes([agreed, ...Object.values(reported)]);
+  return levelTotal(
+    configuration,
+    device,
+    (each) => limitMsOf(times, each) + (order.hasAgentEnded ? 0 : each.timeoutMs),
+  );
 }
 
 /** The window for orders against `target`, or `null` if no device switches its power. */
@@ -195,16 +227,21 @@ function orderWindow(
   return { windowMs: WINDOW_MS + Math.min(checkMs, QUERY_WAIT_MAX_MS) + checkMs, responseMs: RESPONSE_MS + checkMs };
 }
 
+interface TimedState extends ConfiguredState {
+  readonly times: DeviceTimes;
+}
+
 /** How long the level that begins with `device` may take from the start of its `off` until the target is fenced. */
-function offTime(state: ClusterState, configuration: ClusterConfiguration, device: FenceDevice): FencingDelay {
+function offTime({ state, configuration, times }: TimedState, device: FenceDevice): FencingDelay {
   const { offDurationsMs = [] } = state.devices[device.id] ?? {};
   const checkMs = checkMsOf({ state, configuration }, device);
+  const delayMsOf = ({ id }: FenceDevice): number => timeIn(times, id).delayMs;
   // A status check does not show how long the power stays on after an order. A guess that is too short costs both nodes.
   if (offDurationsMs.length === 0 && !isFabricDevice(configuration, device.id)) {
-    const ms = checkMs + levelTotal(configuration, device, powerTimeoutMs);
+    const ms = checkMs + levelTotal(configuration, device, (each) => delayMsOf(each) + limitMsOf(times, each));
     return { ms, origin: phrase('time-unmeasured', { device: device.id }) };
   }
-  const estimate = OFF_PER_CHECK * checkMs + POWER_OFF_LATENCY_MS;
+  const estimate = OFF_PER_CHECK * checkMs + POWER_OFF_LATENCY_MS + levelTotal(configuration, device, delayMsOf);
   const measured = OFF_MARGIN * Math.max(0, ...offDurationsMs);
   return measured > estimate
     ? { ms: measured, origin: phrase('time-measured', { device: device.id }) }
@@ -212,15 +249,11 @@ function offTime(state: ClusterState, configuration: ClusterConfiguration, devic
 }
 
 /** The length of a turn against `target`: the device delay, the window for orders, the slowest `off`, and the skew. */
-function fencingTimeOf(
-  state: ClusterState,
-  configuration: ClusterConfiguration,
-  target: string,
-  detectionSkewMs: number,
-): FencingDelay {
+function fencingTimeOf(view: TimedState, target: string, detectionSkewMs: number): FencingDelay {
+  const { state, configuration } = view;
   const [slowest] = devicesFor(configuration, target)
     .filter((device) => !levelDefect(configuration, device))
-    .map((device) => offTime(state, configuration, device))
+    .map((device) => offTime(view, device))
     .sort((left, right) => right.ms - left.ms);
   if (!slowest) return { ms: 0, origin: phrase('time-without-device', { target }) };
   const windowMs = orderWindow(state, configuration, target)?.windowMs ?? 0;
@@ -294,7 +327,9 @@ export interface DelayView extends ConfiguredState {
   readonly contactAtMs: (name: string) => number;
   readonly agreedHolder: string | null;
   /** The records from when both of two nodes were last online, which the peer uses too. `null` if they never were. */
-  readonly together: { readonly held: NodeRecord['heldAtLoss']; readonly devices: ClusterState['devices'] } | null;
+  readonly together:
+    | ({ readonly held: NodeRecord['heldAtLoss'] } & Pick<ClusterState, 'devices' | 'orderTimes'>)
+    | null;
   readonly ownImpairment: string | null;
   /** See `ranking.ts`. */
   readonly isGivingUp: () => boolean;
@@ -310,7 +345,9 @@ export function firstAttempt(
   restartLeftMs: number,
 ): FencingDelay & { readonly turns: Turns | null } {
   const { self, configuration, nowMs, together } = view;
-  const state = together ? { ...view.state, devices: together.devices } : view.state;
+  const state = together
+    ? { ...view.state, devices: together.devices, orderTimes: together.orderTimes ?? NO_ORDER_TIMES }
+    : view.state;
   const node = findNode(state, target);
   if (!node || node.hasMissedDeadline || !isFencedOnlyForLoss(state, target)) return { ms: 0, origin: '', turns: null };
   const times = fencingTimesOf(state, configuration, { self: self.name, peer: target }, view.detectionSkewMs);
@@ -335,7 +372,9 @@ export function firstAttempt(
   const gracePeriodMs = fencingGracePeriodOf(configuration);
   const firstMs = view.contactAtMs(target) + gracePeriodMs + ofTurn.ms;
   const beginsMs = turnBeginsMs(tie, times).map((ms) => firstMs + (ms - inRace.ms));
-  const turns = window && { ...window, beginsMs, roundMs: times.ofSelf.ms + times.ofPeer.ms };
+  const roundMs = roundMsOf(times);
+  const end = times.roundCount && { endMs: view.contactAtMs(target) + gracePeriodMs + times.roundCount * roundMs };
+  const turns = window && { ...window, beginsMs, roundMs, ...end };
   const tieBreak = withGracePeriod(ofTurn, configuration, silentMs);
   const graceEndMs = nowMs + Math.max(0, gracePeriodMs - silentMs);
   const ms = turns ? Math.round(nextAttemptMs(turns, graceEndMs) - nowMs) : tieBreak.ms;

@@ -172,7 +172,7 @@ export class FencingReconciler {
     if (unsettled?.revision !== context.order?.revision) {
       const order = unsettled && {
         revision: unsettled.revision,
-        settlesInMs: settlingMs(view.configuration, unsettled),
+        settlesInMs: settlingMs(view, unsettled),
       };
       this.#take(view, target, { type: 'ORDER_OBSERVED', order }, effects);
     }
@@ -286,7 +286,10 @@ export class FencingReconciler {
     if (yields && !timing.hasYielded) return this.#send(view, target, { step: 'cancelled' }, effects);
     const attempt = operation.attempt + 1;
     const sparesSuccessor = yields && isAboutToExit(view.state, view.self.name);
-    const levels = sparesSuccessor ? phrase('successor-spared', { target }) : levelsToTry(view, target);
+    // A wait is rounded, so the attempt can be due just before its turn.
+    const hasNoTurn = view.nowMs + 1 >= (timing.turns?.endMs ?? Number.POSITIVE_INFINITY);
+    const obstacle = sparesSuccessor ? 'successor-spared' : hasNoTurn ? 'turns-used-up' : null;
+    const levels = obstacle ? phrase(obstacle, { target }) : levelsToTry(view, target);
     if (isPhrase(levels)) return this.#send(view, target, { step: 'no-device', attempt, reason: levels }, effects);
     const { device, waitMs } = this.#chooseLevel(view, target, levels, effects);
     if (waitMs > 0) return this.#take(view, target, { type: 'QUERY_PENDING', waitMs }, effects);

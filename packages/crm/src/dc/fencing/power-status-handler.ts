@@ -141,7 +141,10 @@ export class PowerStatusHandler {
     }
     const sinceMs = this.#poweringOnSinceMs.get(target) ?? nowMs;
     this.#poweringOnSinceMs.set(target, sinceMs);
-    return nowMs - sinceMs < settlingMs(configuration, operation.unsettled ?? { ...operation, hasAgentEnded: false });
+    return (
+      nowMs - sinceMs <
+      settlingMs({ state, configuration }, operation.unsettled ?? { ...operation, hasAgentEnded: false })
+    );
   }
 
   /** Handles a reply. Returns `null` if it does not belong to a pending query. */

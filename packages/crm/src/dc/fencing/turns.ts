@@ -17,6 +17,8 @@ export interface Turns {
   readonly windowMs: number;
   /** The last part of the window, which is left for the device to respond. No attempt begins in it. */
   readonly responseMs: number;
+  /** The end of this node's last round, if it does not know its peer's turns after that. */
+  readonly endMs?: number;
 }
 
 /** The beginning of the latest turn at `atMs`, or of the first turn if that is still ahead. */

@@ -48,7 +48,7 @@ export class FenceAgentRuns {
   }
 
   /** Takes over the previous manager's orders. The shell kills their agents at startup, so their outcome is unknown. */
-  inherit(orders: readonly Fencing[], { configuration }: Replica, effects: Effects): void {
+  inherit(orders: readonly Fencing[], { state, configuration }: Replica, effects: Effects): void {
     if (!configuration) return;
     for (const [index, order] of orders.entries()) {
       // The runs of this manager have positive numbers.
@@ -61,7 +61,7 @@ export class FenceAgentRuns {
         isCanceled: true,
         hasEnded: true,
       });
-      const delayMs = settlingMs(configuration, { device: order.device, hasAgentEnded: true });
+      const delayMs = settlingMs({ state, configuration }, { device: order.device, hasAgentEnded: true });
       effects.timers.push({ type: 'arm', id: `${TIMER_PREFIX}${run}`, delayMs });
     }
   }
@@ -178,7 +178,7 @@ export class FenceAgentRuns {
       effects.send.push({ ...order, epoch, step: 'unsettled', mayTakeEffect: true });
     agent.hasEnded = true;
     if (mayTakeEffect && configuration) {
-      const delayMs = settlingMs(configuration, { device: order.device, hasAgentEnded: true });
+      const delayMs = settlingMs({ state, configuration }, { device: order.device, hasAgentEnded: true });
       effects.timers.push({ type: 'arm', id: `${TIMER_PREFIX}${ending.run}`, delayMs });
     } else this.#runs.delete(ending.run);
   }

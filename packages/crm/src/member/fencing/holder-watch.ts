@@ -8,16 +8,18 @@
  * The holder acknowledges last, so it is never in doubt while its peer is sure of the second turn.
  *
  * The turns also depend on records that keep changing while the nodes are apart. So both use the records from when they
- * were last online together, and a restarted manager inherits them.
+ * were last online together, and a restarted manager inherits them. A node acknowledges a step of a change of the
+ * order times only together with those records, so the peer can rely on its turns (`replicated/state/order-times.ts`).
  */
 
-import type { Static } from 'typebox';
+import Type, { type Static } from 'typebox';
 import { servingWeights } from '../../dc/fencing/ranking.ts';
 import type { Effects } from '../../effects.ts';
 import { isOnline } from '../../replicated/machines/node-machine.ts';
 import type { MessageOf } from '../../replicated/messages/messages.ts';
 import type { Replica } from '../../replicated/replica.ts';
 import { type ClusterState, DeviceRecord } from '../../replicated/state/cluster-state.ts';
+import { isEndedByLowerId, OrderTimes } from '../../replicated/state/order-times.ts';
 import { Num, ReadonlyFields, Table, Text, TextOrNull } from '../../schema-parts.ts';
 
 /** The inputs of this node's turns, from when both nodes were last online. */
@@ -27,6 +29,7 @@ export const RaceBasis = ReadonlyFields({
   agreedHolder: TextOrNull,
   held: ReadonlyFields({ selfHeld: Num, peerHeld: Num }),
   devices: Table(DeviceRecord),
+  orderTimes: Type.Optional(OrderTimes),
 });
 export type RaceBasis = Static<typeof RaceBasis>;
 
@@ -40,6 +43,8 @@ export class HolderWatch {
   #acknowledged: MessageOf<'holder-seen'> | null = null;
   /** This node's acknowledgment of the latest change, until it is sent. */
   #unsent: MessageOf<'holder-seen'> | null = null;
+  /** The latest step of a change of the order times that this node has acknowledged. */
+  #endedStep = '';
 
   /** The holder, if the peer is known to have seen it become the holder. Otherwise `null`. */
   agreedIn(state: ClusterState): string | null {
@@ -86,7 +91,13 @@ export class HolderWatch {
       agreedHolder: this.#agreed,
       held: { selfHeld: held.get(self.name) ?? 0, peerHeld: held.get(peer.name) ?? 0 },
       devices: structuredClone(state.devices),
+      ...(state.orderTimes && { orderTimes: state.orderTimes }),
     };
+    const change = state.orderTimes?.change;
+    if (!change || isEndedByLowerId(change.step) !== (self === lower)) return;
+    const seen = { type: 'order-times-seen', epoch, revision: change.revision, step: change.step } as const;
+    if (JSON.stringify(seen) !== this.#endedStep) effects.send.push(seen);
+    this.#endedStep = JSON.stringify(seen);
   }
 
   #acknowledge(effects: Effects): void {

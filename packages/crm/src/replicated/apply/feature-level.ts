@@ -14,6 +14,7 @@ import { DATABASE_LEVEL } from '../state/database-record.ts';
 import { hasDatabaseContent } from '../state/databases.ts';
 import { EARLIER_ATTRIBUTES_LEVEL, hasEarlierAttributes } from '../state/earlier-attributes.ts';
 import { LONE_WRITES_LEVEL } from '../state/lone-writes.ts';
+import { ORDER_TIMES_LEVEL } from '../state/order-times.ts';
 import type { Environment } from './context.ts';
 
 /** The highest feature level that this release supports. */
@@ -82,6 +83,7 @@ export function requiredFeatureLevel(state: ClusterState, environment: Environme
     hasEarlierAttributes(state) ? EARLIER_ATTRIBUTES_LEVEL : 1,
     hasDatabaseContent(state) ? DATABASE_LEVEL : 1,
     state.loneWrites ? LONE_WRITES_LEVEL : 1,
+    state.orderTimes ? ORDER_TIMES_LEVEL : 1,
   ];
   return Math.max(...ofRecords, ...readings.flatMap((reading) => (reading.ok ? [reading.featureLevel] : [])));
 }

@@ -2,6 +2,7 @@
 import { type Static, Type } from 'typebox';
 import { Phrase } from '../../reporting/phrases.ts';
 import { Count, Epoch, Name, Nullable, OneOf } from '../../schema-parts.ts';
+import { ChangeStep, DeviceTimes } from '../state/order-times.ts';
 
 /**
  * Steps that the DC decides. They apply only in the epoch that they name.
@@ -86,6 +87,17 @@ export const fencingStep = (fields: Pick<Fencing, 'epoch' | 'step' | 'target'> &
 
 /** At `revision`, the sender saw the holder change. See `member/fencing/holder-watch.ts`. */
 export const HolderSeen = Type.Object({ type: Type.Literal('holder-seen'), epoch: Epoch, revision: Count });
+
+/** The times that the sender's fence agents need. They replace its previous report. See `state/order-times.ts`. */
+export const OrderTimesReport = Type.Object({ type: Type.Literal('order-times'), times: DeviceTimes });
+
+/** The sender's turns follow this step of the change with this revision. */
+export const OrderTimesSeen = Type.Object({
+  type: Type.Literal('order-times-seen'),
+  epoch: Epoch,
+  revision: Count,
+  step: ChangeStep,
+});
 
 /** Its delivery proves that the peer's ring has received it. See `member/checkpoint/write-hold.ts`. */
 export const Contact = Type.Object({ type: Type.Literal('contact'), contact: Type.String() });

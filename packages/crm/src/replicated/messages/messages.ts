@@ -36,6 +36,8 @@ import {
   FitnessQuery,
   FitnessReply,
   HolderSeen,
+  OrderTimesReport,
+  OrderTimesSeen,
   PowerChecked,
 } from './fencing-messages.ts';
 import type { Moment } from './moment.ts';
@@ -594,6 +596,8 @@ export const MESSAGE_SCHEMAS = {
   'device-checked': DeviceChecked,
   'device-tested': DeviceTested,
   'power-checked': PowerChecked,
+  'order-times': OrderTimesReport,
+  'order-times-seen': OrderTimesSeen,
   observed: Observed,
   described: Described,
   settled: Settled,

@@ -46,6 +46,7 @@ import { DocumentRevision, EarlierRevision } from './document-revisions.ts';
 import { FencingOperation, RequestedFencing } from './fencing-operation.ts';
 import { StoredAcknowledgment } from './incidents.ts';
 import { Instance } from './instance.ts';
+import { OrderTimes } from './order-times.ts';
 import { Removal } from './removal.ts';
 import type { SealedReporting } from './reporting-data.ts';
 import { EVENT, emptyReporting, sealed } from './reporting-data.ts';
@@ -353,6 +354,8 @@ export const ClusterState = Type.Object({
   /** Absent if there are none. */
   loneWrites: Type.Optional(ReadonlyList(LoneWrites)),
   devices: Table(DeviceRecord),
+  /** Absent if no fence device needs more time than feature level 1 assumes. */
+  orderTimes: Type.Optional(OrderTimes),
   agents: Described.properties.agents,
   settled: Flag,
   /** The resources that were blocked when the cluster last settled, with the reasons. */

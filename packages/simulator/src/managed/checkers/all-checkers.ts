@@ -21,6 +21,7 @@ import { OneNodeSurvives } from './one-node-survives.ts';
 import { ExclusiveResourcesRunOnce, ResourcesArePromotedOnce } from './one-place.ts';
 import { ARingHasOneState } from './one-state.ts';
 import { RedundancyComesBack } from './redundancy.ts';
+import { TurnsNeverOverlap } from './separate-turns.ts';
 import { ResourcesStopBeforeShutdown } from './stopped-before-shutdown.ts';
 import { AlertsAreTrue } from './true-alerts.ts';
 import { ReportedStatusIsTrue } from './true-status.ts';
@@ -38,6 +39,7 @@ export const managedCheckers = (cluster: ManagedCluster): readonly ManagedChecke
   new HistoryFollowsConstraints(cluster),
   new NoNodeFencesItself(),
   new OneNodeSurvives(cluster),
+  new TurnsNeverOverlap(cluster),
   new RedundancyComesBack(cluster),
   new FailuresLastTheirTimeout(cluster),
   new OperationsDoNotLoop(cluster),

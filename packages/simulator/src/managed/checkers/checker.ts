@@ -72,6 +72,8 @@ export interface ManagedChecker {
   onAgent?(host: ManagedHost, operation: OperationInFlight, ending: AgentEnding | null): void;
   /** Called when a fence agent is started on `host`. */
   onFencing?(host: ManagedHost, order: FenceOrder): void;
+  /** Called when `host` begins an order in its turn of a fence race, after the device has answered its query. */
+  onTurnUsed?(host: ManagedHost, target: string): void;
   /** Called when a fence agent is started on `host` to power another host on. */
   onPowerOn?(host: ManagedHost, order: FenceOrder): void;
   /** Called just before a device cuts the power. `order` is the object that `onFencing` got. */

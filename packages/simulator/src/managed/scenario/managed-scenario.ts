@@ -13,6 +13,7 @@ import {
   SINGLE_RESOURCES,
   WITNESS,
 } from '../world/documents.ts';
+import type { FenceAgentVersions } from '../world/fence-devices.ts';
 import { drawSetting, RARE_SETTINGS } from '../world/rare-settings.ts';
 import { drawShape } from '../world/shapes.ts';
 import { drawSite, type Site, shapeOf } from '../world/sites.ts';
@@ -80,6 +81,9 @@ export interface ManagedScenario {
   readonly deviceMs: readonly number[];
   /** The same for the PDUs, if there is a second fencing level. */
   readonly pduMs?: readonly number[];
+  readonly fenceAgents?: FenceAgentVersions;
+  /** How long each node's first device takes to cut the power, if that is later than its replies to queries. */
+  readonly lateCutMs?: readonly number[];
   readonly bmcsDieWithHosts?: boolean;
   /** The kinds of fence devices that a node cannot reach throughout the fault phase, although its peers can. */
   readonly unreachableDevices?: readonly { readonly requester: string; readonly kind: string }[];
@@ -703,6 +707,36 @@ const SECOND_LEVEL_SHARES: Readonly<Record<string, number>> = {
   levels: 1,
 };
 
+/** The defaults of `power_timeout` in Debian's fence agents, and some values of `delay`, in seconds. */
+const POWER_TIMEOUTS_S = [20, 30, 40, 60, 150, 300];
+const DELAYS_S = [0, 0, 3, 15, 30];
+
+/** Gives each of two hosts its own version of the fence agent, and devices that take up to its `power_timeout`. */
+const withSlowAgents: Narrowed = (drawn, random) => {
+  const { terms } = drawn;
+  if (terms.fencing !== 'devices' || drawn.nodeCount !== 2 || drawn.testsPromises) return drawn;
+  const versions = [1, 2].map(() => ({ powerTimeoutS: random.pick(POWER_TIMEOUTS_S), delayS: random.pick([0, 0, 3]) }));
+  // Each device is switched by the agent of its target's peer.
+  const lateCutMs = versions.toReversed().map(({ powerTimeoutS }) => random.pick([0, 0.3, 0.8]) * 1000 * powerTimeoutS);
+  return {
+    ...drawn,
+    terms: { ...terms, agentDelaysS: versions.map(() => random.pick(DELAYS_S)) },
+    fenceAgents: Object.fromEntries(versions.map((version, index) => [nameOfNode(index + 1), version])),
+    ...(!terms.levels?.powerTimeoutS && { lateCutMs }),
+  };
+};
+
+/** The share of each scenario's clusters that have slow agents. */
+const SLOW_AGENT_SHARES: Readonly<Record<string, number>> = { '': 0.15, switch: 0.4, levels: 0.5, witness: 0.25 };
+
+/** How much longer a failover can take because of the scenario's agents: two rounds, and an order that must settle. */
+export function agentAllowanceMs({ fenceAgents = {}, terms }: ManagedScenario): number {
+  const versions = Object.values(fenceAgents);
+  const longestS = (seconds: readonly number[]): number => Math.max(0, ...seconds);
+  const delayS = longestS([...versions.map(({ delayS }) => delayS), ...(terms.agentDelaysS ?? [])]);
+  return 5 * 1000 * (delayS + longestS(versions.map(({ powerTimeoutS }) => powerTimeoutS)));
+}
+
 /** The scenarios in which some clusters have the default `failure-timeout`, so that no expiry ends their retries. */
 const LASTING_FAILURE_SCENARIOS: readonly (string | null)[] = [null, 'unattended'];
 
@@ -728,5 +762,7 @@ export function makeManagedScenario(random: SeededRandom, name: string | null): 
     (hasLaunchFaults ? { ...drawn, hasLaunchFaults } : sometimesReplacing(drawn, random));
   const scenario = VOLUME_SCENARIOS.includes(name) ? withVolume(narrowed, random.stream('volume')) : narrowed;
   const levels = random.stream('fencing levels');
-  return levels.chance(SECOND_LEVEL_SHARES[name ?? ''] ?? 0) ? withSecondLevel(scenario, levels) : scenario;
+  const leveled = levels.chance(SECOND_LEVEL_SHARES[name ?? ''] ?? 0) ? withSecondLevel(scenario, levels) : scenario;
+  const agents = random.stream('fence agents');
+  return agents.chance(SLOW_AGENT_SHARES[name ?? ''] ?? 0) ? withSlowAgents(leveled, agents) : leveled;
 }

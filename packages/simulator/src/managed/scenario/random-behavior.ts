@@ -65,10 +65,13 @@ export class RandomBehavior implements ClusterBehavior {
   device(target: string, device = '', random = this.#random): FenceRun {
     const { pduMs = [], cutShare } = this.#scenario;
     const deviceMs = isPdu(device) ? pduMs : this.#scenario.deviceMs;
-    const usualMs = deviceMs[Number(target.slice(target.lastIndexOf('-') + 1)) - 1] ?? 100;
+    const index = Number(target.slice(target.lastIndexOf('-') + 1)) - 1;
+    const usualMs = deviceMs[index] ?? 100;
     const answerMs = usualMs * (0.8 + 0.4 * random.unit());
     if (this.refusingDevices.has(target)) return { cutMs: null, answerMs, succeeds: false, passesCheck: true };
     if (!this.isCalm && this.brokenDevices.has(target)) return this.#broken(answerMs, random);
+    const lateMs = isPdu(device) ? 0 : (this.#scenario.lateCutMs?.[index] ?? 0);
+    if (lateMs > answerMs) return { cutMs: lateMs, answerMs: lateMs + answerMs, statusMs: answerMs, succeeds: true };
     return { cutMs: answerMs * cutShare, answerMs, succeeds: true };
   }
 

@@ -33,7 +33,7 @@ import { InterruptedFailovers } from './interrupted-failovers.ts';
 import { injectLaunchFaults } from './launch-faults.ts';
 import { ManagedCoverage } from './managed-coverage.ts';
 import { type ManagedFault, ManagedNemesis } from './managed-nemesis.ts';
-import { type ManagedScenario, makeManagedScenario } from './managed-scenario.ts';
+import { agentAllowanceMs, type ManagedScenario, makeManagedScenario } from './managed-scenario.ts';
 import { MixedReleases } from './mixed-releases.ts';
 import { Operators } from './operators.ts';
 import { Procedures } from './procedures.ts';
@@ -127,9 +127,10 @@ const checkersOf = (
 const watchedService = (
   { terms: { settings, onFail, shape }, database }: ManagedScenario,
   { volume, brokenAgents }: RandomBehavior,
+  allowanceMs: number,
 ): WatchedService => ({
   resources: settings || onFail || shape || database ? [] : [DATA, ...SERVICE_MEMBERS],
-  boundMs: AVAILABLE_WITHIN_MS,
+  boundMs: AVAILABLE_WITHIN_MS + allowanceMs,
   hasBrokenAgent: ({ name }) => [...brokenAgents].some(({ node, operation }) => node === name && operation === 'start'),
   ...(volume && { volume }),
 });
@@ -150,6 +151,7 @@ const worldOf = (scenario: ManagedScenario): ManagedCluster['terms'] => ({
   clockSkewMaxMs: scenario.clockSkewMaxMs,
   hasOtherNetwork: scenario.hasOtherNetwork,
   bmcsDieWithHosts: scenario.bmcsDieWithHosts ?? false,
+  ...(scenario.fenceAgents && { fenceAgents: scenario.fenceAgents }),
   detectionSkewMs: DETECTION_SKEW_MS,
 });
 
@@ -170,7 +172,7 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
   const isWanted = (checker: ManagedChecker): boolean =>
     appliesTo(scenario, checker) && !except.some((word) => checker.property.includes(word));
   const writers = new WritingAgents(cluster, random.stream('attributes'));
-  const availability = new ServiceIsAvailable(cluster, watchedService(scenario, behavior));
+  const availability = new ServiceIsAvailable(cluster, watchedService(scenario, behavior, agentAllowanceMs(scenario)));
   const promises = scenario.testsPromises
     ? [new PromisedTakeovers(cluster, availability, random.stream('promises'))]
     : [];
@@ -288,7 +290,7 @@ function runPhases(cluster: ManagedCluster, parts: RunParts, nemesis: ManagedNem
   const cleaner = scenario.terms.onFail || hasLastingFailures ? new FailureCleaner(cluster) : undefined;
   const missing = (): string | null =>
     cleaner?.cleanUp() ?? describeIncompleteRecovery(cluster, (document) => operators.termsOf(document));
-  const endMs = queue.nowMs + RECOVERY_MS;
+  const endMs = queue.nowMs + RECOVERY_MS + agentAllowanceMs(scenario);
   let wholeSinceMs: number | null = null;
   while (wholeSinceMs === null || queue.nowMs - wholeSinceMs < REST_MS) {
     runUntil(queue.nowMs + LOOK_MS);

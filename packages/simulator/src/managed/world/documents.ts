@@ -79,6 +79,8 @@ export interface DocumentTerms {
   /** The action that a fence device performs. */
   readonly fenceAction: 'off' | 'reboot';
   readonly levels?: LevelTerms;
+  /** The agent's parameter `delay` for each node's first device, in order of node ID. 0 leaves it out. */
+  readonly agentDelaysS?: readonly number[];
   readonly settings?: readonly RareSetting[];
   /** The `requires` value of each resource that does not use the default. */
   readonly requires?: Readonly<Record<string, string>>;
@@ -260,7 +262,9 @@ function switchLines(terms: DocumentTerms, id: number): readonly string[] {
   const { levels, fenceAction } = terms;
   const line = (device: string, rest: string): string => {
     const seconds = levels?.powerTimeoutS?.[isPdu(device) ? 'pdu' : 'bmc'];
-    const parameters = seconds ? `parameters: { power_timeout: ${seconds} }, ` : '';
+    const delayS = isPdu(device) ? undefined : terms.agentDelaysS?.[id - 1];
+    const given = [seconds ? `power_timeout: ${seconds}` : [], delayS ? `delay: ${delayS}` : []].flat();
+    const parameters = given.length > 0 ? `parameters: { ${given.join(', ')} }, ` : '';
     return `  ${device}: { agent: fence_lab, targets: [${nameOfNode(id)}], ${parameters}action: ${fenceAction}${rest} }`;
   };
   return [

@@ -37,6 +37,9 @@ export interface FenceOrder {
   readonly action: 'off' | 'on';
 }
 
+/** The defaults of a fence agent's `power_timeout` and `delay`, in seconds, by the name of the host that has the agent. */
+export type FenceAgentVersions = Readonly<Record<string, { readonly powerTimeoutS: number; readonly delayS: number }>>;
+
 /** The devices of a fencing level. */
 export type Level = readonly { readonly device: string }[];
 
@@ -60,14 +63,14 @@ type Ending = Pick<Extract<InputBody, { type: 'fence-ended' }>, 'succeeded' | 'q
 /** The parts of the simulated cluster that the devices use. */
 interface Surroundings {
   readonly queue: EventQueue;
-  readonly terms: { readonly bmcsDieWithHosts?: boolean };
+  readonly terms: { readonly bmcsDieWithHosts?: boolean; readonly fenceAgents?: FenceAgentVersions };
   readonly behavior: DeviceBehavior & { bootMs(): number };
   host(name: string): ManagedHost;
   boot(host: ManagedHost): void;
 }
 
 /** One run of a fence agent. It outlives the manager that started it, until the next one starts or its host is off. */
-interface Agent {
+interface Agent extends AgentHooks {
   readonly host: ManagedHost;
   readonly manager: ManagerProcess;
   readonly work: Work;
@@ -76,11 +79,19 @@ interface Agent {
   stage: 'querying' | 'ordering' | 'switched' | 'ended';
   isAlive(): boolean;
   end(ending: Ending): void;
+}
+
+interface AgentHooks {
+  /** Called when the agent begins an order in a turn of a fence race. */
+  useTurn(): void;
+  /** Called when the device cuts the power, even if the agent's host is dead by then. */
   cut(): void;
 }
 
 /** The time that a request takes to reach the device. */
 const HEARD_MS = 20;
+/** The time that an agent takes to print its metadata. */
+const METADATA_MS = 150;
 /** An agent repeats its request to an unreachable device this often, for this long, as `ipmitool` does. */
 const RETRY_PAUSE_MS = 1000;
 const RETRIES = 20;
@@ -101,6 +112,11 @@ export class FenceDevices {
   readonly #outages = new Set<Outage>();
   /** For each target and level, the `poweredSinceMs` of the boot that the level has ended. */
   readonly #switchedOff = new Map<string, number>();
+  /**
+   * The orders of a fence race that are on their way: the agent waits for its `delay`, or the device is about to cut the
+   * power. An agent that retries an unreachable device has left its turn, which is a documented limit.
+   */
+  readonly #underWay = new Map<Agent, { readonly targetBoot: ManagedHost['agents']; isAccepted: boolean }>();
 
   constructor(cluster: Surroundings) {
     this.#cluster = cluster;
@@ -154,8 +170,24 @@ export class FenceDevices {
     else this.#cluster.queue.after(RETRY_PAUSE_MS, () => this.reach(from, target, level, leftMs, then));
   }
 
-  /** Runs the agent on `host`. `cut` is called when the device cuts the power, even if `host` is dead by then. */
-  run(host: ManagedHost, manager: ManagerProcess, work: Work, cut: () => void): void {
+  /** Gives the manager the metadata of its host's agent, as the shell does before each check of a device. */
+  describe(host: ManagedHost, manager: ManagerProcess, agent: string): void {
+    const version = this.#cluster.terms.fenceAgents?.[host.name];
+    if (!version || !host.launchesFenceAgents) return;
+    const defaults = { power_timeout: String(version.powerTimeoutS), delay: String(version.delayS) };
+    this.#cluster.queue.after(METADATA_MS, () => manager.take({ type: 'fence-agent-described', agent, defaults }));
+  }
+
+  /** Whether an order that `sender` began in its turn is on its way to the current boot of `target`. */
+  hasTurnUnderWay(sender: string, target: ManagedHost): boolean {
+    return [...this.#underWay].some(
+      ([agent, { targetBoot, isAccepted }]) =>
+        agent.host.name === sender && targetBoot === target.agents && (isAccepted || agent.isAlive()),
+    );
+  }
+
+  /** Runs the agent on `host`. */
+  run(host: ManagedHost, manager: ManagerProcess, work: Work, hooks: AgentHooks): void {
     const { queue } = this.#cluster;
     const { agents } = host;
     const startedMs = queue.nowMs;
@@ -163,7 +195,7 @@ export class FenceDevices {
       host,
       manager,
       work,
-      cut,
+      ...hooks,
       timeoutMs: Math.max(...work.devices.map((device) => device.timeoutMs)),
       stage: 'querying',
       isAlive: () => host.agents === agents && agent.stage !== 'ended',
@@ -221,9 +253,24 @@ export class FenceDevices {
   }
 
   #order(agent: Agent, power: 'on' | 'off' | null, queryMs = 0): void {
-    const { queue, behavior } = this.#cluster;
-    const { work, timeoutMs } = agent;
+    const { queue, terms } = this.#cluster;
+    const { work, host, timeoutMs } = agent;
     agent.stage = 'ordering';
+    if (typeof work.query?.respondWithinMs === 'number') {
+      agent.useTurn();
+      this.#underWay.set(agent, { targetBoot: this.#cluster.host(work.target).agents, isAccepted: false });
+    }
+    const delayS = Number(work.devices[0]?.parameters.delay ?? terms.fenceAgents?.[host.name]?.delayS ?? 0);
+    const delayMs = work.action === 'on' ? 0 : Math.min(1000 * delayS, timeoutMs);
+    if (delayMs === 0) this.#send(agent, power, queryMs, timeoutMs);
+    else if (delayMs === timeoutMs) queue.after(delayMs, () => agent.end({ succeeded: false }));
+    else queue.after(delayMs, () => this.#send(agent, power, queryMs, timeoutMs - delayMs));
+  }
+
+  #send(agent: Agent, power: 'on' | 'off' | null, queryMs: number, timeoutMs: number): void {
+    const { queue, behavior } = this.#cluster;
+    const { work } = agent;
+    if (!agent.isAlive() || !this.isReachable(agent.host, work.target, work.devices)) this.#underWay.delete(agent);
     this.reach(agent.host, work.target, work.devices, timeoutMs, (isReached) => {
       if (!agent.isAlive()) return;
       if (!isReached) return agent.end({ succeeded: false });
@@ -231,6 +278,9 @@ export class FenceDevices {
       queue.after(Math.min(HEARD_MS, cutMs ?? HEARD_MS), () => {
         if (!agent.isAlive()) return;
         if (work.action === 'on') return this.#powerOn(agent, succeeds);
+        const underWay = this.#underWay.get(agent);
+        if (underWay && cutMs !== null) underWay.isAccepted = true;
+        else this.#underWay.delete(agent);
         if (cutMs !== null) queue.after(cutMs - HEARD_MS, () => this.#switchOff(agent, succeeds));
         const succeeded = succeeds && answerMs <= timeoutMs;
         queue.after(Math.min(answerMs, timeoutMs) - HEARD_MS, () =>
@@ -242,6 +292,7 @@ export class FenceDevices {
 
   #switchOff(agent: Agent, succeeds: boolean): void {
     if (succeeds && agent.stage === 'ordering') agent.stage = 'switched';
+    this.#underWay.delete(agent);
     const { target, devices } = agent.work;
     this.#switchedOff.set(`${target} ${devices[0]?.device}`, this.#cluster.host(target).poweredSinceMs);
     agent.cut();

@@ -23,7 +23,7 @@ import type { SeededRandom } from '../../world/seeded-random.ts';
 import { type ManagedChecker, type OperatorRequest, showStatuses } from '../checkers/checker.ts';
 import { OTHER_BUILD, OtherBuildAgrees } from '../checkers/other-build.ts';
 import { nameOfNode, SHARED_DISK } from './documents.ts';
-import { type DeviceBehavior, FenceDevices, type FenceOrder } from './fence-devices.ts';
+import { type DeviceBehavior, type FenceAgentVersions, FenceDevices, type FenceOrder } from './fence-devices.ts';
 import { type AgentRun, HostAgents } from './host-agents.ts';
 import { ManagedHost } from './managed-host.ts';
 import { ManagerProcess } from './manager-process.ts';
@@ -56,6 +56,8 @@ export interface ClusterTerms {
   readonly ring: Scenario;
   readonly document: string;
   readonly noticesDeaths: boolean;
+  /** The version of the fence agent on each host. The agent of any other host has no metadata. */
+  readonly fenceAgents?: FenceAgentVersions;
   /** The maximum difference between the times at which two nodes detect that they lost each other. */
   detectionSkewMs: number;
   readonly clockSkewMaxMs: number;
@@ -460,6 +462,7 @@ export class ManagedCluster implements Checker {
       case 'cancel-power-check':
         return;
       case 'check-device':
+        this.devices.describe(host, manager, work.agent);
         return this.#signs.checkDevice(host, manager, work);
       case 'check-power':
         return this.#signs.checkPower(host, manager, work);
@@ -485,9 +488,14 @@ export class ManagedCluster implements Checker {
     this.#say(`${host.name} runs the fence agent to power ${action} ${target} with ${devices[0]?.device}`);
     for (const checker of this.#checkers)
       (action === 'on' ? checker.onPowerOn : checker.onFencing)?.call(checker, host, order);
-    this.devices.run(host, manager, work, () => {
-      for (const checker of this.#checkers) checker.onPowerCut?.(order);
-      this.cutPower(this.host(target), `fenced by ${host.name}`);
+    this.devices.run(host, manager, work, {
+      useTurn: () => {
+        for (const checker of this.#checkers) checker.onTurnUsed?.(host, target);
+      },
+      cut: () => {
+        for (const checker of this.#checkers) checker.onPowerCut?.(order);
+        this.cutPower(this.host(target), `fenced by ${host.name}`);
+      },
     });
   }
 

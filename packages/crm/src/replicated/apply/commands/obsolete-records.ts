@@ -6,6 +6,7 @@
 import { type ClusterConfiguration, devicesFor, fencingLevelOf, placedPrimitives } from '@nyx/config';
 import { withoutUnconfigured } from '../../state/agent-attributes.ts';
 import { type ClusterState, type DeviceRecord, isGone, isNodeFabricFenced } from '../../state/cluster-state.ts';
+import { updateOrderTimes } from '../nodes/order-times.ts';
 import { nodeRecord } from '../nodes/presence.ts';
 
 /** Creates a record for each configured node, and deletes the records of removed nodes. */
@@ -54,6 +55,7 @@ export function updateDeviceRecords(
     if (hardware === undefined) delete state.devices[id];
     else if (hardware !== hardwareOf(before, id)) forgetSpeed(record);
   }
+  updateOrderTimes(state, after);
 }
 
 /** Deletes the measured speed of the devices that fence a node. Its new host may have another BMC at the same address. */

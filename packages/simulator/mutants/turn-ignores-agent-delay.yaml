@@ -1,0 +1,8 @@
+description: A turn does not allow for the time that the fence agent waits before it sends its order.
+caught-by: --cluster --scenario levels --seeds 60 --from 1
+edits:
+  - file: packages/crm/src/dc/fencing/delay.ts
+    find: |
+      timeIn(times, id).delayMs
+    replace: |
+      0 * timeIn(times, id).delayMs

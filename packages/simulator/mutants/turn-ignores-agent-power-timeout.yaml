@@ -1,0 +1,8 @@
+description: A turn allows for a power timeout of 20 s, whatever the agent's metadata says.
+caught-by: --cluster --scenario levels --seeds 60 --from 1
+edits:
+  - file: packages/crm/src/dc/fencing/delay.ts
+    find: |
+      Math.max(assumedLimitMs(device), timeIn(times, device.id).limitMs)
+    replace: |
+      Math.min(assumedLimitMs(device), timeIn(times, device.id).limitMs || Infinity)

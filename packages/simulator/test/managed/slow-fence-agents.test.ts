@@ -1,0 +1,84 @@
+/** Tests that the turns of a fence race allow for each host's fence agent, and when the cluster stores that. */
+import { expect, it } from 'vitest';
+import { document } from './documents.ts';
+import { Scene } from './scene.ts';
+
+const withParameters = (parameters: string, more = ''): string =>
+  document().replaceAll('parameters: { power_timeout: 3 }', `${more}parameters: { ${parameters} }`);
+const agents = (first: number, second: number) => ({
+  'node-1': { powerTimeoutS: first, delayS: 0 },
+  'node-2': { powerTimeoutS: second, delayS: 0 },
+});
+/** How long the idle node waits for the active node's order against it. */
+const idleDelayS = (scene: Scene): number => Math.floor(scene.core('node-2').status().fencing.delay.ms / 1000);
+const requiredLevel = (scene: Scene) => scene.core('node-1').status().requiredFeatureLevel;
+
+function started(text: string, fenceAgents: ReturnType<typeof agents>): Scene {
+  const scene = Scene.started({ document: text, terms: { fenceAgents } });
+  scene.runFor(1000);
+  scene.expectService('node-1');
+  return scene;
+}
+
+// The grace period, the window and the skew add 4 s.
+it.each<[string, string, ReturnType<typeof agents>, number, number]>([
+  ['the usual default', withParameters(''), agents(20, 20), 24, 1],
+  ["the default of the active node's agent", withParameters(''), agents(60, 30), 64, 2],
+  ["a default above the device's timeout", withParameters('', 'timeout: 30s, '), agents(150, 150), 154, 2],
+  ['a configured power_timeout', withParameters('power_timeout: 40'), agents(150, 150), 44, 1],
+  ["the agent's delay", withParameters('delay: 15'), agents(20, 20), 40, 2],
+])('the turns allow for %s, and only longer turns prevent a downgrade', (_, text, versions, seconds, level) => {
+  const scene = started(text, versions);
+  expect([idleDelayS(scene), requiredLevel(scene)]).toEqual([seconds, level]);
+});
+
+it('the turns follow an upgrade of the agent, and its downgrade', () => {
+  const versions = agents(20, 20);
+  const scene = started(withParameters(''), versions);
+  versions['node-1'].powerTimeoutS = 60;
+  scene.runUntil(() => idleDelayS(scene) === 64);
+  versions['node-1'].powerTimeoutS = 20;
+  scene.runUntil(() => idleDelayS(scene) === 24 && requiredLevel(scene) === 1);
+});
+
+it('the cluster keeps the turns of feature level 1 until its last node is upgraded', () => {
+  const scene = new Scene({ document: withParameters(''), terms: { fenceAgents: agents(60, 60) } });
+  scene.host('node-2').release = (environment) => ({ ...environment, featureLevel: 1 });
+  scene.boot('node-1', 'node-2');
+  scene.settle();
+  scene.runFor(7000);
+  expect([idleDelayS(scene), requiredLevel(scene)]).toEqual([24, 1]);
+  scene.host('node-2').release = (environment) => environment;
+  scene.restartManager('node-2');
+  scene.runFor(7000);
+  expect([idleDelayS(scene), requiredLevel(scene)]).toEqual([64, 2]);
+});
+
+it.each(['proposed', 'limited', 'switched'])('one node survives a partition at the step %s of a change', (step) => {
+  const versions = agents(20, 20);
+  const scene = started(withParameters(''), versions);
+  versions['node-1'].powerTimeoutS = 60;
+  const hasStep = (name: string): boolean => scene.core(name).state.orderTimes?.change?.step === step;
+  while (!hasStep('node-1') && !hasStep('node-2')) expect(scene.cluster.queue.runNext(100_000)).toBe(true);
+  scene.cut('node-2');
+  scene.runUntil(() => scene.fenced.length > 0, 300_000);
+  scene.runFor(5000);
+  expect(scene.fenced).toHaveLength(1);
+});
+
+it('a node that loses its peer during a change stops fencing after its last turn, and asks for the operator', () => {
+  const versions = agents(20, 20);
+  const scene = started(withParameters(''), versions);
+  versions['node-1'].powerTimeoutS = 60;
+  while (!scene.core('node-1').state.orderTimes) expect(scene.cluster.queue.runNext(100_000)).toBe(true);
+  const reconnect = scene.cluster.devices.disconnect(null, null);
+  scene.cut('node-2');
+  scene.runUntil(() => scene.core('node-1').state.nodes[1]?.fencing?.phase === 'no-device', 300_000);
+  expect(JSON.stringify(scene.core('node-1').status().verdict)).toContain('nyxctl node fence node-2');
+  scene.cluster.devices.disconnect('node-2', null);
+  reconnect();
+  scene.runFor(60_000);
+  expect(scene.fenced).toEqual([]);
+  scene.ask('node-1', { type: 'fence', node: 'node-2', confirm: 'node-2' });
+  scene.runUntil(() => scene.fenced.length > 0);
+});
