@@ -125,7 +125,7 @@ export function cellDocument(settings: CellSettings): string {
   const ids = Array.from({ length: settings.nodeCount }, (_, index) => index + 1);
   const layers = settings.shape.layers.slice(0, settings.lacksLastLayer ? -1 : undefined);
   const entry = (key: string, value: object): string => `  ${key}: ${JSON.stringify(value)}`;
-  const device = { agent: 'fence_lab', action: 'reboot', timeout: '5s' };
+  const device = { agent: 'fence_lab', action: 'reboot', timeout: '5s', parameters: { power_timeout: 5 } };
   return [
     'cluster: simulated',
     'nodes:',
