@@ -9,7 +9,7 @@
 #
 # The cache is $NYX_TEST_ROOTS, by default .cache/roots. If several processes call this, one builds and the others wait.
 set -eu
-release=$1
+release=$1 variant=${2:-}
 repository=$(cd "$(dirname "$0")/../.." && pwd)
 cache=${NYX_TEST_ROOTS:-$repository/.cache/roots}
 # Python and the SSH server are for Ansible.
@@ -22,7 +22,7 @@ if [ "${2:-}" ]; then
   case $2 in
     equipped) software="$software e2fsprogs, iputils-arping, libpam-systemd, login, man-db, nginx" ;;
     pacemaker) software="$software corosync, nginx, pacemaker, pacemaker-cli-utils, pcs, psmisc" ;;
-    clients) software='ansible-core, openssh-client, fence-agents' ;;
+    clients) software='ansible-core, openssh-client, fence-agents-ipmilan | fence-agents, python3-requests, python3-suds' ;;
   esac
   root=$small-$(echo "$software" | cksum | cut -d ' ' -f 1).$2
   build=equip
@@ -45,6 +45,10 @@ equip() {
   touch "$root.new"
   DEBIAN_FRONTEND=noninteractive unshare --mount --pid --fork --kill-child --root="$root.new" --mount-proc \
     apt-get satisfy --yes --no-install-recommends "$software"
+  # In Debian 13, each fence agent has its own package. Their metadata does not need the 1 GB of libraries for the clouds.
+  [ "$variant" != clients ] || chroot "$root.new" sh -ec 'cd "$(mktemp -d)"
+    apt-cache pkgnames fence-agents- | xargs -r apt-get download
+    find . -name "*.deb" -exec dpkg --extract {} / ";" -delete'
 }
 
 mkdir -p "$cache"
