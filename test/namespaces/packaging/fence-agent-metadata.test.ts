@@ -2,12 +2,13 @@
  * Reads the metadata of every fence agent in Debian 12 and 13, and checks what Nyx derives from it. The agents run in a
  * namespace without a network, and only with the action `metadata`.
  */
-import { type FenceDevice, ORDER_TIME_PARAMETERS, orderTimeOf } from '../../../packages/config/src/index.ts';
+
 import { NyxError } from '@nyx/foundation';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { AgentMetadata } from '../../../packages/agents/src/core/agent-metadata.ts';
 import { defaultsOf, effectiveAction, fenceInput } from '../../../packages/agents/src/core/fence-protocol.ts';
 import { parseAgentMetadata } from '../../../packages/agents/src/core/parse-metadata.ts';
+import { type FenceDevice, ORDER_TIME_PARAMETERS, orderTimeOf } from '../../../packages/config/src/index.ts';
 import { requireCommand } from '../../../tools/lab/system-command.ts';
 import { debianRoot } from '../host-site.ts';
 import { skipReasonForHosts } from '../support/installed-hosts.ts';
