@@ -1,5 +1,5 @@
 description: A turn does not allow for the time that the fence agent waits before it sends its order.
-caught-by: --cluster --scenario levels --seeds 60 --from 1
+caught-by: --script packages/simulator/test/clusters/agent-with-long-delay.txt
 edits:
   - file: packages/crm/src/dc/fencing/delay.ts
     find: |

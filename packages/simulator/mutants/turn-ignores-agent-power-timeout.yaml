@@ -1,5 +1,5 @@
 description: A turn allows for a power timeout of 20 s, whatever the agent's metadata says.
-caught-by: --cluster --scenario levels --seeds 60 --from 1
+caught-by: --script packages/simulator/test/clusters/agent-with-long-power-timeout.txt
 edits:
   - file: packages/crm/src/dc/fencing/delay.ts
     find: |

@@ -12,6 +12,7 @@
  *     nodes 2 vm                      uses the timing profile `vm` from the first boot
  *     nodes 2 rebooting               gives the fence devices `action: reboot`
  *     nodes 2 pdu|two-pdus            adds a second fencing level; a BMC then stops responding when its host loses power
+ *     nodes 2 slow-agent|late-agent   gives the fence agent a default `power_timeout` of 60 s | a default `delay` of 30 s
  *     nodes 2 witness [no-devices]    adds a witness and watchdogs; with `no-watchdog`, only a witness
  *     witness cut|down|full [1]       begins one of `WITNESS_FAULTS`, for one host or both; `witness works` ends them all
  *     record deleted|corrupt          damages the witness's record; also `foreign` and `outdated`
@@ -104,6 +105,11 @@ import { conditionOf } from './conditions.ts';
 import { durationOf } from './duration.ts';
 import { commandOf } from './requests.ts';
 import { parseFenceRun, ScriptedBehavior } from './scripted-behavior.ts';
+
+const AGENT_VERSIONS = new Map([
+  ['slow-agent', { powerTimeoutS: 60, delayS: 0 }],
+  ['late-agent', { powerTimeoutS: 20, delayS: 30 }],
+]);
 
 const TIMEOUT_MS = 60_000;
 const LOOK_MS = 20;
@@ -202,6 +208,7 @@ class ClusterScript {
       ...(options.includes('two-pdus') && { levels: { pdus: 2 } }),
       fenceAction: options.includes('rebooting') ? 'reboot' : 'off',
     };
+    const version = options.map((option) => AGENT_VERSIONS.get(option)).find(Boolean);
     const cluster: ManagedCluster = new ManagedCluster(
       {
         ring: {
@@ -216,6 +223,7 @@ class ClusterScript {
         clockSkewMaxMs: 0,
         hasOtherNetwork: false,
         bmcsDieWithHosts: terms.levels !== undefined,
+        ...(version && { fenceAgents: Object.fromEntries(terms.nodes.map((id) => [nameOfNode(id), version])) }),
         detectionSkewMs: DETECTION_SKEW_MS,
         ...(site && { site }),
       },
