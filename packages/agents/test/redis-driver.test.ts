@@ -204,6 +204,16 @@ describe.runIf(isRunnable)('a Redis server', { timeout: 60_000 }, () => {
     expect(await node.run('promote', { promotable: { data: String(data) } })).toMatchObject({ exitCode: 1 });
   });
 
+  test('that has crashed during a snapshot is demoted without a second failure', async () => {
+    const [node] = await nodes();
+    await node.beAlone();
+    await node.ask('SET a 1\nCONFIG SET rdb-key-save-delay 50000000\nBGSAVE');
+    node.signal('SIGKILL');
+    await node.until({ role: 'silent', reason: expect.stringContaining('has crashed') });
+    await node.must('demote');
+    expect(await node.look()).toMatchObject({ role: 'stopped' });
+  });
+
   test('loads a snapshot that has no append-only files', async () => {
     const [node] = await nodes();
     await node.beAlone();

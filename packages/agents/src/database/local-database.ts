@@ -201,6 +201,9 @@ export class LocalDatabase {
 
   /** A crashed server is no primary, and its crash must count only once. One that hangs is left to the stop that follows. */
   async #demote(call: DriverCall): Promise<BuiltinAnswer> {
+    const layout = await this.#server.layout();
+    // Workers, or a child that writes a snapshot, can outlive the main process.
+    if ((await findServer(layout)) === null) await stopServer(layout, 0, call.signal);
     const facts = await this.#look(call);
     if (facts.role === 'primary') await this.#server.demote(call);
     return facts.role === 'silent' ? ocfAnswer(OCF_EXIT.genericError, facts.reason) : SUCCESS;
