@@ -63,7 +63,7 @@ const afterFullStop: Upgrade = async ({ pair }, roles) => {
   await onBoth('systemctl stop nyxd');
   await onBoth(UPGRADE);
   await onBoth('systemctl start nyxd');
-  await pair.host(roles.primary).until('nyxctl cluster start');
+  await pair.host(roles.primary).until('nyxctl cluster start --all');
   return roles;
 };
 
