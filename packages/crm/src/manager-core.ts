@@ -276,9 +276,7 @@ export class ManagerCore {
       case 'alert-delivered':
         return this.#alerting.noteDelivered(input);
       case 'file-written':
-        this.#replica.fileDigest = input.digest;
-        this.#problems.file = input;
-        return this.#reports.noteConditions({ fileDigest: input.digest }, this.#effects);
+        return this.#takeFile(input);
       case 'network-failure':
         return this.#reports.noteNetwork(input, this.#effects);
       case 'keys':
@@ -308,16 +306,30 @@ export class ManagerCore {
       case 'kernel-known':
         return this.#controller.silence.takeKernel(this.#silenceView(), input, this.#effects);
       case 'write-attributes':
-        if (this.#replica.inSync) this.#writers.announce(input, this.state, this.#effects);
-        return this.#localWork.report(input, this.#replica, this.#controller, this.#effects);
+        return this.#takeWrite(input);
       case 'writer-ended':
         return this.#writers.announceEnd(input.resource, this.state, this.#effects);
       case 'power-known':
-        if (this.#localRole.takePower(input, this.#replica, this.#nowMs, this.#effects)) return;
-        return this.#controller.notePower(this.#silenceView(), this.#controllerView(), input, this.#effects);
+        return this.#takePower(input);
       default:
         return this.#localWork.report(input, this.#replica, this.#controller, this.#effects);
     }
+  }
+
+  #takeFile(input: InputOf<'file-written'>): void {
+    this.#replica.fileDigest = input.digest;
+    this.#problems.file = input;
+    this.#reports.noteConditions({ fileDigest: input.digest }, this.#effects);
+  }
+
+  #takeWrite(input: Input & InputOf<'write-attributes'>): void {
+    if (this.#replica.inSync) this.#writers.announce(input, this.state, this.#effects);
+    this.#localWork.report(input, this.#replica, this.#controller, this.#effects);
+  }
+
+  #takePower(input: InputOf<'power-known'>): void {
+    if (this.#localRole.takePower(input, this.#replica, this.#nowMs, this.#effects)) return;
+    this.#controller.notePower(this.#silenceView(), this.#controllerView(), input, this.#effects);
   }
 
   #takeMembership(input: InputOf<'membership'>): void {

@@ -37,6 +37,7 @@ const REPORTING = [
   'health/client-probes.ts',
   'health/outage-evidence.ts',
   'health/routine-work.ts',
+  'health/return-wait.ts',
   'dc/alerts/',
   'member/alerts/',
   'member/reporting/',

@@ -50,18 +50,18 @@ function filterOptions({ resources, nodes }: StatusView) {
   };
 }
 
+/** Returns the filters of the URL. One that is missing or unknown gets its first option. */
+function chosenInUrl(options: ReturnType<typeof filterOptions>) {
+  const inUrl = (key: keyof typeof options): string =>
+    (options[key].find(([value]) => value === filtersInUrl().get(key)) ?? options[key][0])?.[0] ?? '';
+  return { only: inUrl('only'), resource: inUrl('resource'), node: inUrl('node'), hours: inUrl('hours') };
+}
+
 export function IncidentsScreen({ status }: { readonly status: StatusView }) {
   const t = historyTexts();
   const options = filterOptions(status);
-  const inUrl = (key: keyof typeof options): string =>
-    (options[key].find(([value]) => value === filtersInUrl().get(key)) ?? options[key][0])?.[0] ?? '';
   const [search, setSearch] = useState(() => filtersInUrl().get('search')?.slice(0, SEARCH_MAX) ?? '');
-  const [chosen, setChosen] = useState(() => ({
-    only: inUrl('only'),
-    resource: inUrl('resource'),
-    node: inUrl('node'),
-    hours: inUrl('hours'),
-  }));
+  const [chosen, setChosen] = useState(() => chosenInUrl(options));
   const [count, setCount] = useState(AT_ONCE);
   const { only, resource, node, hours } = chosen;
   // The link to a panel has no filters.

@@ -39,6 +39,12 @@ function FailedSignOut() {
   );
 }
 
+const Refusal = ({ error }: { readonly error: ApiError }) => (
+  <p role="alert" class="refusal">
+    {{ 401: texts().signIn.wrong, 429: texts().signIn.tooMany }[error.status] ?? error.message}
+  </p>
+);
+
 export function SignInScreen() {
   const t = texts();
   const [name, setName] = useState('hacluster');
@@ -94,11 +100,7 @@ export function SignInScreen() {
             onInput={({ currentTarget }) => setPassword(currentTarget.value)}
           />
         </label>
-        {state instanceof ApiError ? (
-          <p role="alert" class="refusal">
-            {{ 401: t.signIn.wrong, 429: t.signIn.tooMany }[state.status] ?? state.message}
-          </p>
-        ) : null}
+        {state instanceof ApiError ? <Refusal error={state} /> : null}
         <button type="submit" class="main" disabled={state === 'working'}>
           {state === 'working' ? t.signIn.working : t.signIn.act}
         </button>

@@ -265,7 +265,7 @@ export function assessResources(view: ServiceView, model: ClusterModel): Readonl
     };
   };
   const probed = new Set<string>(configuration.clients.map(({ service }) => service));
-  const { services, usersOf, members: tops } = serviceLayout(configuration);
+  const { services, members: tops } = serviceLayout(configuration);
   const placesOf = (id: string): readonly string[] => {
     const { promotedOn = [], activeOn = [] } = activities.get(tops.get(id)?.[0]?.primitive.id ?? '') ?? {};
     return promotedOn.length > 0 ? promotedOn : activeOn;
@@ -283,6 +283,17 @@ export function assessResources(view: ServiceView, model: ClusterModel): Readonl
       .filter(({ primitive }) => stops.get(primitive.id)?.isRetired === false);
     all.set(id, withProbe(view, id, own, placesOf(id), stopped));
   }
+  trustAnswers(view, all, placesOf);
+  return all;
+}
+
+/** Corrects the assessments of the resources on which a service relies that answers its clients. */
+function trustAnswers(
+  { state, configuration }: ServiceView,
+  all: Map<string, ResourceAssessment>,
+  placesOf: (id: string) => readonly string[],
+): void {
+  const { services, usersOf } = serviceLayout(configuration);
   for (const [id, own] of all) {
     const isProven =
       isUnmonitored(own.health) && usersOf.get(id)?.some((user) => probeResultOf(state, user) === 'answered');
@@ -293,7 +304,6 @@ export function assessResources(view: ServiceView, model: ClusterModel): Readonl
     const own = all.get(id);
     if (own && usersOf.get(id)?.every((user) => all.get(user)?.fault)) all.set(id, asServed(own, placesOf(id)));
   }
-  return all;
 }
 
 /** Whether the members are down only until a start or restart in progress has ended. */

@@ -78,7 +78,7 @@ const absenceTies = ({ node }: StoredEntry): readonly ConditionTie[] => [
 
 /** Returns the ties of an event, the strongest first. */
 export function conditionTies(entry: StoredEntry): readonly ConditionTie[] {
-  const { kind, resource, data } = entry;
+  const { kind, resource } = entry;
   const node = entry.node ?? '';
   switch (kind) {
     case 'node-lost':
@@ -99,15 +99,7 @@ export function conditionTies(entry: StoredEntry): readonly ConditionTie[] {
       return [tie('follows', `node ${node}`, AFTERMATH_MS), tie('mentions', `access ${node}`, FLAPPING_MS)];
     case 'link-down':
     case 'link-up':
-      return [
-        flapping(
-          `link ${data.link} ${linkEnds(entry).join(' ')}`,
-          kind === 'link-up',
-          hasLink(linkEnds(entry), Number(data.link)),
-        ),
-        // One failed network adapter takes down the links to all peers.
-        ...linkEnds(entry).map((end) => tie('mentions', `adapter ${data.link} ${end}`, SAME_FAULT_MS)),
-      ];
+      return linkTies(entry);
     case 'node-unfit':
     case 'node-fit':
       return [flapping(`unfit ${node}`, kind === 'node-fit', (state) => isUnfit(findNode(state, node)))];
@@ -118,14 +110,7 @@ export function conditionTies(entry: StoredEntry): readonly ConditionTie[] {
         ),
       ];
     case 'data':
-      return [
-        flapping(
-          `replica ${node} ${entry.parameters.volume}`,
-          entry.code === 'replica-up-to-date',
-          hasFaultyReplica(node, entry.parameters.volume),
-        ),
-        tie('follows', `node ${node}`, AFTERMATH_MS),
-      ];
+      return replicaTies(entry, node);
     case 'failure':
       return [tie('mentions', `failure ${node} ${resource}`, FLAPPING_MS)];
     case 'launch-failed':
@@ -160,6 +145,30 @@ export function conditionTies(entry: StoredEntry): readonly ConditionTie[] {
       kind satisfies LaterKind;
       return [];
   }
+}
+
+function linkTies(entry: StoredEntry): readonly ConditionTie[] {
+  const { kind, data } = entry;
+  return [
+    flapping(
+      `link ${data.link} ${linkEnds(entry).join(' ')}`,
+      kind === 'link-up',
+      hasLink(linkEnds(entry), Number(data.link)),
+    ),
+    // One failed network adapter takes down the links to all peers.
+    ...linkEnds(entry).map((end) => tie('mentions', `adapter ${data.link} ${end}`, SAME_FAULT_MS)),
+  ];
+}
+
+function replicaTies(entry: StoredEntry, node: string): readonly ConditionTie[] {
+  return [
+    flapping(
+      `replica ${node} ${entry.parameters.volume}`,
+      entry.code === 'replica-up-to-date',
+      hasFaultyReplica(node, entry.parameters.volume),
+    ),
+    tie('follows', `node ${node}`, AFTERMATH_MS),
+  ];
 }
 
 /** The alert about a problem joins the incident that the problem's own events have begun, if there is one. */

@@ -329,5 +329,5 @@ it.each([
   scene.runFor(70_000);
   const { cause, events } = historyOf(scene).incident(problemsOf(scene).at(-1)?.id ?? 0) ?? {};
   const alert = events?.find(({ code }) => code === 'problem-found');
-  expect(Math.abs(Date.parse(String(alert?.data.beganAt)) - Date.parse(cause?.at ?? ''))).toBeLessThan(50);
+  expect(Date.parse(String(alert?.data.beganAt))).toBeCloseTo(Date.parse(cause?.at ?? ''), -2);
 });

@@ -47,7 +47,7 @@ describe('a volume beneath a resource in maintenance mode', () => {
     },
   );
 
-  function isolated(terms: Partial<DocumentTerms>, options: SceneOptions = {}, edit = (text: string) => text): Scene {
+  function cutOff(terms: Partial<DocumentTerms>, options: SceneOptions = {}, edit = (text: string) => text): Scene {
     const text = edit(document('', 3, { resources: [...GROUP, DATA], ...terms }));
     const scene = Scene.started({ nodeCount: 3, document: text, ...options });
     scene.ask(HOLDER, { type: 'move', resource: SERVICE, node: HOLDER });
@@ -61,19 +61,19 @@ describe('a volume beneath a resource in maintenance mode', () => {
     cluster.hosts.some(({ name, agents }) => name !== HOLDER && agents?.promoted.has(DATA));
 
   it('is promoted by the majority only after the node has been fenced', () => {
-    const scene = isolated({}, { deviceMs: 2500 });
+    const scene = cutOff({}, { deviceMs: 2500 });
     scene.runUntil(() => isTakenOver(scene));
     expect(scene.log).not.toContain(`demote ${DATA} ${HOLDER}`);
     expect(scene.host(HOLDER).isPowered).toBe(false);
   });
 
   it('is demoted without fencing, because the majority waits for nothing', () => {
-    const scene = isolated({ fencing: 'unfenced' }, { skipsFencing: true });
+    const scene = cutOff({ fencing: 'unfenced' }, { skipsFencing: true });
     scene.runUntil(() => scene.log.includes(`demote ${DATA} ${HOLDER}`));
   });
 
   it('keeps the watchdog armed through a shutdown, because the majority relies on it', () => {
-    const scene = isolated({}, { watchdogTimeoutMs: 10_000 }, withWatchdog);
+    const scene = cutOff({}, { watchdogTimeoutMs: 10_000 }, withWatchdog);
     scene.runFor(2000);
     scene.ask(HOLDER, { type: 'leave', stopServices: true });
     const host = scene.host(HOLDER);

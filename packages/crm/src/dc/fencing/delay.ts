@@ -35,6 +35,7 @@ import {
   suspicionTimeoutOf,
   UNFENCED_GRACE_PERIOD_MS,
 } from '@nyx/config';
+import type { DeviceTimes } from '../../replicated/messages/fencing-messages.ts';
 import { isFabricDevice } from '../../replicated/rules/access.ts';
 import type { Partition } from '../../replicated/rules/authority.ts';
 import {
@@ -45,7 +46,7 @@ import {
 } from '../../replicated/state/cluster-state.ts';
 import type { UnsettledOrder } from '../../replicated/state/fencing-operation.ts';
 import { type Fitness, unfitReason } from '../../replicated/state/fitness.ts';
-import { type DeviceTimes, longestTimes, NO_ORDER_TIMES, timeIn } from '../../replicated/state/order-times.ts';
+import { longestTimes, NO_ORDER_TIMES, timeIn } from '../../replicated/state/order-times.ts';
 import { claimantOf } from '../../replicated/state/overrides.ts';
 import { usesFenceRace } from '../../replicated/state/witness-terms.ts';
 import { type Phrase, phrase, phraseText } from '../../reporting/phrases.ts';

@@ -1,8 +1,7 @@
 /** The messages about fencing operations, and about the checks and tests of fence devices. */
 import { type Static, Type } from 'typebox';
 import { Phrase } from '../../reporting/phrases.ts';
-import { Count, Epoch, Name, Nullable, OneOf } from '../../schema-parts.ts';
-import { ChangeStep, DeviceTimes } from '../state/order-times.ts';
+import { Count, Epoch, Name, Nullable, OneOf, ReadonlyFields, Table } from '../../schema-parts.ts';
 
 /**
  * Steps that the DC decides. They apply only in the epoch that they name.
@@ -87,6 +86,12 @@ export const fencingStep = (fields: Pick<Fencing, 'epoch' | 'step' | 'target'> &
 
 /** At `revision`, the sender saw the holder change. See `member/fencing/holder-watch.ts`. */
 export const HolderSeen = Type.Object({ type: Type.Literal('holder-seen'), epoch: Epoch, revision: Count });
+
+/** The `OrderTime` of each fence device that has one, by its ID. */
+export const DeviceTimes = Table(ReadonlyFields({ delayMs: Count, limitMs: Count }));
+export type DeviceTimes = Readonly<Static<typeof DeviceTimes>>;
+
+export const ChangeStep = OneOf('proposed', 'limited', 'switched');
 
 /** The times that the sender's fence agents need. They replace its previous report. See `state/order-times.ts`. */
 export const OrderTimesReport = Type.Object({ type: Type.Literal('order-times'), times: DeviceTimes });

@@ -14,16 +14,11 @@
  */
 import type { OrderTime } from '@nyx/config';
 import type { Static } from 'typebox';
-import { Count, Nullable, OneOf, ReadonlyFields, Table } from '../../schema-parts.ts';
+import { Count, Nullable, ReadonlyFields, Table } from '../../schema-parts.ts';
+import { ChangeStep, DeviceTimes } from '../messages/fencing-messages.ts';
 
 /** The feature level that introduced these records. */
 export const ORDER_TIMES_LEVEL = 2;
-
-/** The `OrderTime` of each fence device that has one, by its ID. */
-export const DeviceTimes = Table(ReadonlyFields({ delayMs: Count, limitMs: Count }));
-export type DeviceTimes = Readonly<Static<typeof DeviceTimes>>;
-
-export const ChangeStep = OneOf('proposed', 'limited', 'switched');
 
 export const OrderTimes = ReadonlyFields({
   /** What each node needs with its own version of the agents, by the node's name. */
