@@ -250,6 +250,15 @@ describe.runIf(process.getuid?.() === 0 && existsSync('/usr/sbin/mariadbd'))('oc
       };
     }
 
+    test('a look needs no temporary file', async () => {
+      for (const node of [a, b]) {
+        const created = () => node.sql("SHOW GLOBAL STATUS LIKE 'Created_tmp_disk_tables'");
+        const before = await created();
+        await node.look();
+        expect(await created()).toBe(before);
+      }
+    });
+
     test('a primary whose commits hang fails its monitor and its restart, and acknowledges none of them', async () => {
       const disk = await onSmallDisk(a);
       await a.run('promote');

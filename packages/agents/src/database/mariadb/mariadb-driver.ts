@@ -28,6 +28,7 @@ import {
   LOOK,
   primaryFacts,
   replicaFacts,
+  waitsForDisk,
 } from './mariadb-facts.ts';
 import { ASYNCHRONOUS, endCommits, promotion, synchronous } from './mariadb-primary.ts';
 import { launchServer } from './mariadb-process.ts';
@@ -90,20 +91,19 @@ class MariadbServer implements DatabaseServer {
 
   async observe({ signal }: DriverCall): Promise<PrimaryFacts | ReplicaFacts | SilentFacts> {
     const look = await this.#look(signal);
+    const isDiskFull = await waitsForDisk(this.#session, signal);
     const waitingMs = this.#waiting.elapsedMs(Number(look.waiting) > 0 ? look.confirmed : undefined);
     // The server would wait forever, and every commit with it. A restart fails, so a current replica takes over.
-    if (look.isReplica === '0' && look.waitsForDisk === '1')
-      return { role: 'silent', reason: fullDisk(), hasFailed: true };
+    if (look.isReplica === '0' && isDiskFull) return { role: 'silent', reason: fullDisk(), hasFailed: true };
     if (look.isReplica === '0') return primaryFacts(look, waitingMs);
     return replicaFacts(look, {
       run: await this.#runOf(look),
       refusal: this.#refusal,
       hasChangedData: await this.#local.haveChangedData(look, signal),
       isRestored: (await restoredPosition(this.#settings, look)) !== null,
+      isDiskFull,
       hasRoomAgain:
-        hasStoppedAtFullDisk(look) &&
-        look.waitsForDisk === '0' &&
-        (await freeBytes(this.#settings.datadir, signal)) >= RESERVE_BYTES,
+        hasStoppedAtFullDisk(look) && !isDiskFull && (await freeBytes(this.#settings.datadir, signal)) >= RESERVE_BYTES,
       pausedMs: this.#paused.elapsedMs(hasBacklog(look) ? (look.Slave_SQL_Running ?? '') : undefined),
     });
   }
@@ -138,7 +138,7 @@ class MariadbServer implements DatabaseServer {
   /** A restart discards the relay log. A server that waits for free space can neither apply that nor shut down. */
   async prepareStop(call: DriverCall): Promise<void> {
     const look = await this.#look(call.signal).catch(() => null);
-    if (look?.isReplica !== '1' || look.waitsForDisk === '1') return this.demote(call);
+    if (look?.isReplica !== '1' || (await waitsForDisk(this.#session, call.signal))) return this.demote(call);
     await stopReceiving(this.#session, call.signal);
     await applyBacklog(this.#session, call.signal);
   }

@@ -2,7 +2,7 @@
 import { t } from '@nyx/foundation';
 import type { PrimaryFacts, ReplicaFacts, ReplicationFault } from '../database-contract.ts';
 import { formatGtids, type Gtid, isUnique, newestOf, offsetOf, positionOf } from './gtid.ts';
-import type { Row } from './mariadb-client.ts';
+import type { MariadbSession, Row } from './mariadb-client.ts';
 
 /** The server has no value for "never". This is about a century. */
 export const ENDLESS_MS = 3e12;
@@ -28,7 +28,6 @@ SELECT @@read_only AS isReplica, @@server_id AS server, @@gtid_binlog_pos AS log
   @@log_bin AND @@sync_binlog = 1 AND @@innodb_flush_log_at_trx_commit IN (1, 3) AND @@rpl_semi_sync_master_enabled
     AND @@rpl_semi_sync_master_wait_no_slave AND @@rpl_semi_sync_master_wait_point = 'AFTER_SYNC'
     AND @@rpl_semi_sync_master_timeout >= ${ENDLESS_MS} AS hasRule,
-  EXISTS (SELECT 1 FROM information_schema.processlist WHERE state = 'Waiting for someone to free space') AS waitsForDisk,
   (SELECT COUNT(*) FROM information_schema.schemata
     WHERE schema_name NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema')) AS userSchemas;`;
 
@@ -54,6 +53,12 @@ export const hasStoppedAtFullDisk = (look: Row): boolean =>
   applyError(look) !== null &&
   (look.Last_SQL_Errno === '1114' || /(Errcode|errno):? 28\b/.test(look.Last_SQL_Error ?? ''));
 
+/** A query of `information_schema.processlist` would itself need room, for a temporary table on disk. */
+export async function waitsForDisk(session: MariadbSession, signal: AbortSignal): Promise<boolean> {
+  const [names = [], ...rows] = (await session.lines('SHOW PROCESSLIST;', signal)).map((line) => line.split('\t'));
+  return rows.some((row) => row[names.indexOf('State')] === 'Waiting for someone to free space');
+}
+
 export const fullDisk = (): string => t`the disk is full, and the server waits for free space`;
 
 export const linkError = (look: Row): string | null =>
@@ -76,9 +81,9 @@ export const primaryFacts = (look: Row, waitingMs: number): PrimaryFacts => ({
 });
 
 /** Only `follow` enables `rpl_semi_sync_slave_enabled`, which tells an administrator's STOP SLAVE from a disconnection. */
-function linkOf(look: Row): Pick<ReplicaFacts, 'link' | 'fault'> {
+function linkOf(look: Row, isDiskFull: boolean): Pick<ReplicaFacts, 'link' | 'fault'> {
   if (look.Master_Host === undefined || look.follows === '0') return { link: 'none', fault: null };
-  if (look.waitsForDisk === '1') return { link: 'connecting', fault: { kind: 'link', message: fullDisk() } };
+  if (isDiskFull) return { link: 'connecting', fault: { kind: 'link', message: fullDisk() } };
   if (look.Slave_IO_Running === 'Yes') return { link: 'streaming', fault: null };
   const kind = look.Last_IO_Errno === NOT_IN_LOG ? 'history' : 'link';
   const message = linkError(look) ?? (isReceiving(look) ? null : t`replication was stopped by hand`);
@@ -94,6 +99,7 @@ export interface ReplicaNotes {
   readonly refusal: ReplicationFault | null;
   readonly hasChangedData: boolean;
   readonly isRestored: boolean;
+  readonly isDiskFull: boolean;
   /** It has stopped at a full disk, which has room again. Like a replica without a source, it then needs a `follow`. */
   readonly hasRoomAgain: boolean;
   /** How long it has had a backlog that it does not apply. */
@@ -102,7 +108,7 @@ export interface ReplicaNotes {
 
 export function replicaFacts(look: Row, notes: ReplicaNotes): ReplicaFacts {
   const gtids = receivedBy(look);
-  const { link, fault } = linkOf(look);
+  const { link, fault } = linkOf(look, notes.isDiskFull);
   const refusal = link === 'none' ? notes.refusal : null;
   const message = notes.hasChangedData ? changedData() : applyError(look);
   // Data that an earlier release has promoted lacks Nyx's marks, and either copy may have been restored since.

@@ -1,7 +1,7 @@
 /** Makes a MariaDB server a primary, sets its semisynchronous mode, and ends its commits. */
 import { firstSequence } from './gtid.ts';
 import { END_CLIENT_SESSIONS, type MariadbSession, type Row } from './mariadb-client.ts';
-import { ENDLESS_MS, fullDisk, LOOK, storedBy } from './mariadb-facts.ts';
+import { ENDLESS_MS, fullDisk, LOOK, storedBy, waitsForDisk } from './mariadb-facts.ts';
 
 /** While a node runs an earlier release, no manager ends the wait for a lost replica. */
 const MIXED_TIMEOUT_MS = 3000;
@@ -35,7 +35,7 @@ const READ_ONLY = 'SET lock_wait_timeout = 1; SET GLOBAL read_only = ON;';
  */
 export async function endCommits(session: MariadbSession, signal: AbortSignal): Promise<void> {
   // The statements below write to the disk too, and would wait without a timeout.
-  if ((await session.ask(LOOK, signal)).waitsForDisk === '1') throw new Error(fullDisk());
+  if (await waitsForDisk(session, signal)) throw new Error(fullDisk());
   const look = await session.ask(`${READ_ONLY} ${LOOK}`, signal).catch(() => null);
   // A long statement holds up `read_only` too, and root's commits ignore it.
   if (look?.waiting !== '0')
