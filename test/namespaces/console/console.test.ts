@@ -267,6 +267,33 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     await page.getByText('agent: ocf:heartbeat:IPaddr2, parameters: { cidr_netmask:').waitFor();
   });
 
+  it('shows the whole completion list again after the node has not responded for a while', async () => {
+    const page = await visitor.enter(cluster().nodes[0] ?? '');
+    await goTo(page, '#/configuration');
+    await page.route(/\/api\/v1\/live/, (route) => route.abort());
+    await page.reload();
+    await page.locator('.old').waitFor();
+    await page.locator('.cm-content').focus();
+    await page.keyboard.press('Control+a');
+    await page.keyboard.type('resources: { new: { agent: IPaddr2');
+    const option = page.getByRole('option', { name: 'ocf:heartbeat:IPaddr2' });
+    await option.waitFor();
+    // The cursor is in the last visible line, below the deleted text. The banner has pushed that line out of the window.
+    await page.evaluate('scrollTo(0, 0)');
+    const isHidden = async () => ((await option.boundingBox())?.y ?? 0) < 0;
+    await expect.poll(isHidden, { timeout: DEADLINE_MS }).toBe(true);
+    await page.unroute(/\/api\/v1\/live/);
+    await page.locator('.old').waitFor({ state: 'detached' });
+    await expect.poll(isHidden, { timeout: DEADLINE_MS }).toBe(false);
+    // Unlike a user, `click` would scroll a clipped list into view.
+    const isOnTop = () =>
+      option.evaluate((item) => {
+        const { left, right, top, bottom } = item.getBoundingClientRect();
+        return item.contains(item.getRootNode().elementFromPoint((left + right) / 2, (top + bottom) / 2));
+      });
+    await expect.poll(isOnTop, { timeout: DEADLINE_MS }).toBe(true);
+  });
+
   it('tests a fence device from the node that would use it, and sends test alerts', async () => {
     const session = cluster();
     const [node = '', peer = ''] = session.nodes;

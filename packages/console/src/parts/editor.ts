@@ -17,6 +17,8 @@ import {
   highlightSpecialChars,
   keymap,
   lineNumbers,
+  repositionTooltips,
+  tooltips,
 } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import { to } from '@nyx/api/requests';
@@ -68,8 +70,14 @@ async function complete(context: CompletionContext): Promise<CompletionResult | 
 }
 
 const LOOK = EditorView.theme({
-  '&': { color: 'var(--ink)', backgroundColor: 'var(--card)', height: '100%', fontSize: '13px' },
-  '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.6', wordSpacing: 'normal' },
+  '&': { color: 'var(--ink)', height: '100%', fontSize: '13px' },
+  '.cm-scroller': {
+    fontFamily: 'var(--mono)',
+    lineHeight: '1.6',
+    wordSpacing: 'normal',
+    // The frame cannot clip the corners, because it would clip the completion list too.
+    borderRadius: 'calc(var(--round) - 1px)',
+  },
   '.cm-gutters': { backgroundColor: 'transparent', color: 'var(--soft)', border: 'none' },
   '.cm-activeLine': { backgroundColor: 'color-mix(in oklab, var(--night) 7%, transparent)' },
   '.cm-cursor': { borderLeftColor: 'var(--night)' },
@@ -169,6 +177,8 @@ export function openEditor(
       syntaxHighlighting(defaultHighlightStyle, { fallback: true }),
       // With a selected offer, Enter at the end of a typed word would accept the offer instead of starting a line.
       autocompletion({ override: [complete], icons: false, selectOnOpen: false }),
+      // A fixed tooltip would stay behind when a banner moves the editor.
+      tooltips({ position: 'absolute' }),
       lintGutter(),
       unifiedMergeView({ original, mergeControls: false, gutter: false }),
       keymap.of([...defaultKeymap, ...historyKeymap, indentWithTab]),
@@ -184,6 +194,10 @@ export function openEditor(
   const view = new EditorView({ state, parent: root, root });
   // Make the scrollable area focusable, so that it can be scrolled by keyboard without editing.
   view.scrollDOM.tabIndex = 0;
+  // The banner of an unresponsive node can push the cursor out of the window. CodeMirror then hides the completion list,
+  // and does not notice when the banner goes and the cursor is back.
+  const layout = new ResizeObserver(() => repositionTooltips(view));
+  layout.observe(document.body);
   return {
     replace: (next) => view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: next } }),
     rebase: (nextOriginal, next) => {
@@ -203,6 +217,9 @@ export function openEditor(
           problems.map((problem) => place(view.state, problem)),
         ),
       ),
-    close: () => view.destroy(),
+    close: () => {
+      layout.disconnect();
+      view.destroy();
+    },
   };
 }
