@@ -15,6 +15,11 @@ it.each([
   expect(await proposeVmTiming({ ask, note: (line = '') => void shown.push(line) }, 'witness')).toBe(isAccepted);
 });
 
+it('does not take the end of the input for the default answer', async () => {
+  const proposal = proposeVmTiming({ ask: async () => null, note: () => {} }, 'witness');
+  await expect(proposal).rejects.toThrow('No timing was chosen');
+});
+
 it('proposes nothing without a terminal', async () => {
   expect(await proposeVmTiming({ ask: null, note: () => expect.unreachable() }, 'witness')).toBeNull();
 });

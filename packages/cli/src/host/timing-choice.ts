@@ -35,6 +35,8 @@ export async function proposeVmTiming(
   note(`timing: vm tolerates a pause of 30 s. ${COSTS[protection]} ${GUIDE}`);
   for (;;) {
     const answer = await ask('Use timing: vm? [Y/n] ');
+    // An operator who presses Ctrl-D wants to leave, and has not accepted the default.
+    if (answer === null) throw new UsageError('No timing was chosen.', 'Pass --timing vm or --timing default.');
     if (/^(y|yes|)$/i.test(answer)) return true;
     if (/^no?$/i.test(answer)) return false;
   }

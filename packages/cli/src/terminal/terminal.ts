@@ -36,8 +36,8 @@ export interface Terminal {
   readonly isNoteInteractive: boolean;
   /** Asks a yes/no question whose default is no. `null` if there is no terminal to ask on. */
   readonly confirm: ((question: string) => Promise<boolean>) | null;
-  /** Asks for one line, and returns it trimmed. `null` if there is no terminal to ask on. */
-  readonly ask: ((question: string) => Promise<string>) | null;
+  /** Asks for one line, and returns it trimmed, or `null` after Ctrl-D. Is `null` if there is no terminal to ask on. */
+  readonly ask: ((question: string) => Promise<string | null>) | null;
   /** Reads a secret: one line from the terminal without echo, or all of stdin if it is not a terminal. */
   askSecret(question: string): Promise<string>;
 }
@@ -62,15 +62,15 @@ function printQuestion(question: string): void {
   process.stderr.write(`${foldedFor(process.stderr, question).trimEnd()} `);
 }
 
-const confirm = async (question: string): Promise<boolean> => /^y(es)?$/i.test(await ask(`${question} [y/N] `));
+const confirm = async (question: string): Promise<boolean> => /^y(es)?$/i.test((await ask(`${question} [y/N] `)) ?? '');
 
-async function ask(question: string): Promise<string> {
+async function ask(question: string): Promise<string | null> {
   // With `terminal: false`, readline does not intercept Ctrl-C, which ends the process as usual.
   const lines = createInterface({ input: process.stdin, output: process.stderr, terminal: false });
   try {
     printQuestion(question);
     for await (const line of lines) return line.trim();
-    return '';
+    return null;
   } finally {
     lines.close();
   }
