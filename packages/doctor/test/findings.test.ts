@@ -648,3 +648,20 @@ constraints: [{ colocate: db-ip, with: promoted db }]`;
     /nyxctl resource set db clients=tcp:\/\/192\.168\.2\.8:PORT$/,
   );
 });
+
+it.each([
+  ['another level works', '', '', /beta can be fenced only through its other devices/],
+  ['the other level fails too', '', 'no route', /cannot fail over/],
+  ['the working device is in the same level', ', with: [power-beta]', '', /cannot fail over/],
+])('says whether a failing fence device prevents a failover if %s', (_, level, failure, remedy) => {
+  const { findings } = judge(
+    examined((cluster) => {
+      cluster.document += `  pdu: { agent: fence_apc, targets: [beta], parameters: { ip: 10.0.9.3 }${level} }\n`;
+      cluster.alpha.devices = [
+        { device: 'pdu', agent: 'fence_apc', target: 'beta', failure: 'no route', durationMs: 900 },
+        { device: 'power-beta', agent: 'fence_ipmilan', target: 'beta', failure, durationMs: 900 },
+      ];
+    }),
+  );
+  expect(findings.find(({ kind }) => kind === 'fencing-fails')?.remedy).toMatch(remedy);
+});

@@ -19,11 +19,25 @@ import {
 import { describeDuration, joinSentences, listed, listedInFull, t } from '@nyx/foundation';
 import { isFalselyOff, isSlow, usualFix } from './device-report.ts';
 import type { HostFacts } from './facts.ts';
-import type { FindingKind, Occurrence } from './finding-kind.ts';
+import type { Examined, FindingKind, Occurrence } from './finding-kind.ts';
 import { fromStatus } from './finding-kind.ts';
 import { stateSurvivesBoot } from './surviving-state.ts';
 
 const DISK_FREE_MIN_BYTES = 256 * 1024 * 1024;
+
+function effectOfFailingDevice(
+  configuration: Examined['configuration'],
+  { devices }: HostFacts,
+  target: string,
+): string {
+  const works = ({ id }: { readonly id: string }): boolean =>
+    devices.some((each) => each.device === id && each.target === target && each.failure === '' && each.power !== 'off');
+  if (configuration && powerLevels(configuration, target).some(({ level }) => level.every(works)))
+    return t`Until then, ${target} can be fenced only through its other devices.`;
+  return configuration?.witness?.watchdog
+    ? t`Until then, the resources on ${target} fail over only after its watchdog has expired.`
+    : t`Until then, the resources on ${target} cannot fail over.`;
+}
 
 const fencingFails: FindingKind = {
   severity: 'fault',
@@ -40,9 +54,7 @@ const fencingFails: FindingKind = {
           message: t`${node} would not be able to fence ${answer.target} through ${answer.device} (${answer.agent}): ${answer.failure}`,
           remedy: joinSentences([
             t`Fix the error that ${answer.agent} reports.`,
-            configuration?.witness?.watchdog
-              ? t`Until then, the resources on ${answer.target} fail over only after its watchdog has expired.`
-              : t`Until then, the resources on ${answer.target} cannot fail over.`,
+            effectOfFailingDevice(configuration, facts, answer.target),
             usualFix(answer, configuration),
           ]),
         })),
