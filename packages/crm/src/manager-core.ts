@@ -49,7 +49,7 @@ import { may } from './replicated/rules/authority.ts';
 import { owesPowerOn } from './replicated/rules/departure.ts';
 import { isMembershipDurableFor } from './replicated/rules/durability.ts';
 import { type ClusterState, isNodeOnline, plannedRevision } from './replicated/state/cluster-state.ts';
-import { findOpenIncident } from './replicated/state/incidents.ts';
+import { findIncident } from './replicated/state/incidents.ts';
 import { mayRunSomething } from './replicated/state/instance-queries.ts';
 import { renderEntry } from './reporting/catalog.ts';
 import { clusterModel, wallClock } from './scheduling/cluster-model.ts';
@@ -632,9 +632,12 @@ export class ManagerCore {
     return namesInStatus(this.#replica, this.#options.self);
   }
 
-  /** The recovery of the service that is waiting for a response to the client probe. */
+  /**
+   * The recent recovery of the service that a response to the client probe confirms. Another node's response may have ended
+   * the incident already, but this node's probe must still learn that its failures were an outage.
+   */
   recoveredMs(service: string): number | null {
-    const read = () => findOpenIncident(reportingOf(this.state).incidents, service)?.recoveredMs ?? null;
+    const read = () => findIncident(reportingOf(this.state).incidents, service)?.recoveredMs ?? null;
     return guarded(this.state, 'reading an incident', read);
   }
 

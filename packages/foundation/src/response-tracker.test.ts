@@ -31,3 +31,11 @@ test('a late response to a request from before a recovery does not confirm it', 
   for (const request of [tracker.noteRequest(0, null), tracker.noteRequest(2, 1)]) tracker.noteResult(request, null, 3);
   expect(confirmed).toEqual([null, 1]);
 });
+
+test('a recovery excuses only the failures before its first response', () => {
+  const percents: unknown[] = [];
+  const tracker = new ResponseTracker(0, ({ failedPercent }) => percents.push(failedPercent));
+  for (let nowMs = 0; nowMs < 100; nowMs++)
+    tracker.noteResult(tracker.noteRequest(nowMs, 1), nowMs % 2 ? 'refused' : null, nowMs);
+  expect(percents.at(-1)).toBe(50);
+});

@@ -58,7 +58,7 @@ export class ResponseTracker {
     return nowMs - this.#lastResponseMs;
   }
 
-  /** `recoveredMs` identifies the recovery that is waiting for a response, if there is one. */
+  /** `recoveredMs` identifies the recent recovery that a response would confirm, if there is one. */
   noteRequest(nowMs: number, recoveredMs: number | null): TrackedRequest {
     this.#requestsSinceReport += 1;
     this.#update(nowMs, this.#unanswered++ === UNANSWERED_MAX ? { isAnswered: false } : {});
@@ -73,7 +73,8 @@ export class ResponseTracker {
     if (failure !== null) return;
     const { recoveredMs } = request;
     // These failures are recorded as an outage. Several moves in a row do not make a service unreliable.
-    if (recoveredMs !== null && this.#report.failedPercent === null) this.#requests = [];
+    const isNewRecovery = recoveredMs !== null && recoveredMs !== this.#report.recoveredMs;
+    if (isNewRecovery && this.#report.failedPercent === null) this.#requests = [];
     this.#update(nowMs, { isAnswered: true, ...(recoveredMs !== null && { recoveredMs }) });
     this.#unanswered = 0;
     this.#lastResponseMs = nowMs;

@@ -52,6 +52,20 @@ describe('a stop of a part that clients need', () => {
     expect([problemsOn(host), scene.alerts]).toEqual([ONLY_THE_STOP, []]);
   });
 
+  it('does not make the service unreliable for a node that gets its first response late', () => {
+    const { scene, clients, host } = withWebStopped();
+    for (let round = 0; round < 3; round++) {
+      if (round > 0) scene.ask('node-2', { type: 'stop', resource: 'web' });
+      scene.runFor(12_000);
+      clients.blind.add(host);
+      scene.ask('node-2', { type: 'start', resource: 'web' });
+      scene.runFor(3000);
+      clients.blind.clear();
+      scene.runFor(3000);
+      expect(problemsOn(host)).toEqual([]);
+    }
+  });
+
   it('does not excuse a silence after the start', () => {
     const { scene, clients } = withWebStopped();
     clients.isRefused = true;
@@ -85,6 +99,8 @@ it.each([
   scene.runFor(30_000);
   expect(verdictOn(scene.host('node-2'))).toMatchObject({ state: 'down', severity: 'critical' });
   expect(scene.alerts).toEqual([expect.stringMatching(/^service is down/)]);
+  // Nyx cannot know that clients do not need the part, and a restart would leave it stopped.
+  expect(problemsOn(scene.host('node-2'))[0]).toMatch(/-> Stopped on purpose: extra\. If clients need.*nyxctl restart/);
 });
 
 it.each([DATA, ...GROUP])('a stop of %s in a service on DRBD is its only problem', (resource) => {

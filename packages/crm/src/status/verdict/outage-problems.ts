@@ -176,7 +176,7 @@ function repairStep(facts: HealthFacts, top: string, resource: string): StepDraf
 }
 
 function unansweredStep(
-  { status, isUnmanaged }: HealthFacts,
+  { status, isUnmanaged, assessments }: HealthFacts,
   resource: string,
   { node, isUnmonitored, isSinceStart }: Extract<OutageCause, { type: 'unanswered' }>,
 ): StepDraft | null {
@@ -186,7 +186,10 @@ function unansweredStep(
   const text = isSinceStart
     ? t`The service has not answered since it was started. Check its logs and its configuration on ${node}. After the repair, restart it, which interrupts any client that it serves: [[nyxctl restart ${resource}]]`
     : t`Check the service and its probe address. A restart interrupts any client that it still serves. To restart it, run: [[nyxctl restart ${resource}]]`;
-  return nextStepOf(text, { type: 'restart', resource });
+  // A restart leaves these parts stopped. The silence did not begin with their stop, but that may prolong it.
+  const stopped = [...(assessments.get(resource)?.stopped.keys() ?? [])];
+  const start = t`Stopped on purpose: ${listed(stopped)}. If clients need a stopped resource, start it first.`;
+  return nextStepOf(stopped.length > 0 ? joinSentences([start, text]) : text, { type: 'restart', resource });
 }
 
 function outageStep(facts: HealthFacts, resource: string, cause: OutageCause | null): StepDraft | null {
