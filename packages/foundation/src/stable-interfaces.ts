@@ -132,7 +132,7 @@ export const STABLE_METRICS = words(`
   nyx_up nyx_quorate nyx_cluster_state nyx_cluster_severity nyx_problems nyx_problems_acknowledged nyx_events_total
   nyx_service_state nyx_service_down nyx_takeover_missing nyx_node_state nyx_resource_active nyx_resource_failures
   nyx_link_up nyx_link_round_trip_seconds nyx_fencing_enabled nyx_fencing_device_up nyx_witness_state nyx_witness_up
-  nyx_certificate_expiry_timestamp_seconds`);
+  nyx_certificate_expiry_timestamp_seconds nyx_certificate_lifetime_seconds`);
 
 /** The errors to which a script can react, and the problems that an operator may want to route. */
 export const STABLE_ERRORS = words(`

@@ -34,7 +34,7 @@ export const FENCING_PHRASES = {
   'successor-spared': ({ target }: With<'target'>) =>
     t`this node is about to exit, and only ${target} can run the services`,
   'turns-used-up': ({ target }: With<'target'>) =>
-    t`the nodes lost contact while they were changing their turns to fence, and this node has no turn left. If ${target} is not running the services, fence it: [[nyxctl node fence ${target}]]`,
+    t`the nodes lost contact while they were changing their turns to fence, and this node has no turn left. If ${target} is not running the services, fence it: [[nyxctl node fence ${target} --confirm=${target}]]`,
   'runner-left': ({ node }: With<'node'>) => t`${node} left the cluster while it was running the fence agent`,
   'kept-running': ({ device, target }: With<'device' | 'target'>) =>
     t`${device} reported ${target} as off, but ${target} kept running`,
