@@ -255,7 +255,7 @@ it.each(KINDS)('%s stores nothing of feature level 2 while a node lacks it, and 
   expect(servers.primary?.name).toBe(SECOND);
 });
 
-it.each([
+it.skipIf(OTHER_BUILD).each([
   { featureLevel: 1, isNotified: true },
   { featureLevel: 2, isNotified: false },
 ])('only the agents of feature level 1 get notifications: $featureLevel', ({ featureLevel, isNotified }) => {

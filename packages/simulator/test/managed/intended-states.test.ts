@@ -1,6 +1,7 @@
 /** Tests that a state which an operator has asked for is no fault, and that it excuses no other failure. */
 import { clusterHistory, type DatabaseKind } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
+import { OTHER_BUILD } from '../../src/managed/checkers/other-build.ts';
 import { type Arbiter, ReferenceCluster } from '../../src/managed/matrix/reference-cluster.ts';
 import { SimulatedClients } from '../../src/managed/world/clients.ts';
 import { DatabaseServers, withDatabase } from '../../src/managed/world/database-servers.ts';
@@ -119,12 +120,15 @@ function withStartedDatabase(kind: DatabaseKind): Scene {
   return scene;
 }
 
-it.each<DatabaseKind>(['postgresql', 'mariadb', 'redis'])('a stop of %s is its only problem', (kind) => {
-  const scene = withStartedDatabase(kind);
-  scene.ask('node-1', { type: 'stop', resource: scene.core('node-1').status().databases[0]?.resource ?? '' });
-  scene.runFor(QUIET_MS);
-  expect([problemsOn(scene.host('node-1')), scene.alerts]).toEqual([[expect.stringContaining('was stopped by')], []]);
-});
+it.skipIf(OTHER_BUILD).each<DatabaseKind>(['postgresql', 'mariadb', 'redis'])(
+  'a stop of %s is its only problem',
+  (kind) => {
+    const scene = withStartedDatabase(kind);
+    scene.ask('node-1', { type: 'stop', resource: scene.core('node-1').status().databases[0]?.resource ?? '' });
+    scene.runFor(QUIET_MS);
+    expect([problemsOn(scene.host('node-1')), scene.alerts]).toEqual([[expect.stringContaining('was stopped by')], []]);
+  },
+);
 
 describe('a node that shuts down during its standby', () => {
   it.each<Arbiter>(['bmc', 'witness', 'three-nodes'])('gets no advice for a repair, with DRBD and %s', (arbiter) => {

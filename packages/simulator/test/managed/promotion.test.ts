@@ -1,6 +1,7 @@
 /** Tests promotable clones: where the promoted instance runs, the order of operations, and clone notifications. */
 import { listFailures, type OperationInFlight } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
+import { OTHER_BUILD } from '../../src/managed/checkers/other-build.ts';
 import { DATA, documentOf, SERVICE_MEMBERS } from '../../src/managed/world/documents.ts';
 import { document } from './documents.ts';
 import { codedProblems, Scene, type SceneOptions } from './scene.ts';
@@ -423,7 +424,7 @@ it('keeps the service running after a restart of nyxd, until the probe has set t
   cluster.expectService('node-1');
 });
 
-describe('a monitor that changes the scores one by one', () => {
+describe.skipIf(OTHER_BUILD)('a monitor that changes the scores one by one', () => {
   const BY = { resource: DATA, timeoutMs: 20_000 };
   function score(scene: Scene, owner: string, value: string): void {
     const changes = [{ scope: 'transient', owner, name: `master-${DATA}`, value, delayMs: null }] as const;

@@ -2,6 +2,7 @@
 import { hash } from 'node:crypto';
 import { type ClusterCommand, type ClusterState, documentRevisions, reportingOf, savedCluster } from '@nyx/crm/core';
 import { expect, it } from 'vitest';
+import { OTHER_BUILD } from '../../src/managed/checkers/other-build.ts';
 import { DATA } from '../../src/managed/world/documents.ts';
 import { restoreHost } from '../../src/managed/world/replaced-host.ts';
 import { SeededRandom } from '../../src/world/seeded-random.ts';
@@ -55,7 +56,7 @@ function restored(...backups: readonly ReturnType<typeof backupOf>[]): Scene {
   return scene;
 }
 
-it('continues the users, the history and the stops, and starts nothing that was stopped', () => {
+it.skipIf(OTHER_BUILD)('continues the users, the history and the stops, and starts nothing that was stopped', () => {
   const old = livedIn();
   send(old, { type: 'standby', nodes: ['node-1'], stopServices: false });
   const saved = backupOf(old);
@@ -71,6 +72,16 @@ it('continues the users, the history and the stops, and starts nothing that was 
     expect(versions).toEqual([saved.version + 1, 1]);
     expect(state.committed.lineage[0]?.sequence).toBe(saved.version + 1);
   }
+});
+
+it('numbers its versions as feature level 1 does while a restored host lacks level 2', () => {
+  const saved = backupOf(livedIn());
+  const scene = new Scene({ document: DOCUMENT });
+  scene.host('node-2').release = (environment) => ({ ...environment, featureLevel: 1 });
+  for (const name of NODES) restoreHost(scene.cluster, scene.host(name), saved, new SeededRandom(name));
+  scene.boot();
+  scene.settle();
+  for (const name of NODES) expect(scene.core(name).state.committed.lineage[0]?.sequence).toBe(1);
 });
 
 it('has nothing that says which replica was current', () => {

@@ -1,5 +1,6 @@
 /** Tests that the turns of a fence race allow for each host's fence agent, and when the cluster stores that. */
 import { expect, it } from 'vitest';
+import { OTHER_BUILD } from '../../src/managed/checkers/other-build.ts';
 import { document } from './documents.ts';
 import { Scene } from './scene.ts';
 
@@ -21,7 +22,7 @@ function started(text: string, fenceAgents: ReturnType<typeof agents>): Scene {
 }
 
 // The grace period, the window and the skew add 4 s.
-it.each<[string, string, ReturnType<typeof agents>, number, number]>([
+it.skipIf(OTHER_BUILD).each<[string, string, ReturnType<typeof agents>, number, number]>([
   ['the usual default', withParameters(''), agents(20, 20), 24, 1],
   ["the default of the active node's agent", withParameters(''), agents(60, 30), 64, 2],
   ["a default above the device's timeout", withParameters('', 'timeout: 30s, '), agents(150, 150), 154, 2],
@@ -32,7 +33,7 @@ it.each<[string, string, ReturnType<typeof agents>, number, number]>([
   expect([idleDelayS(scene), requiredLevel(scene)]).toEqual([seconds, level]);
 });
 
-it('the turns follow an upgrade of the agent, and its downgrade', () => {
+it.skipIf(OTHER_BUILD)('the turns follow an upgrade of the agent, and its downgrade', () => {
   const versions = agents(20, 20);
   const scene = started(withParameters(''), versions);
   versions['node-1'].powerTimeoutS = 60;
@@ -41,7 +42,7 @@ it('the turns follow an upgrade of the agent, and its downgrade', () => {
   scene.runUntil(() => idleDelayS(scene) === 24 && requiredLevel(scene) === 1);
 });
 
-it('the cluster keeps the turns of feature level 1 until its last node is upgraded', () => {
+it.skipIf(OTHER_BUILD)('the cluster keeps the turns of feature level 1 until its last node is upgraded', () => {
   const scene = new Scene({ document: withParameters(''), terms: { fenceAgents: agents(60, 60) } });
   scene.host('node-2').release = (environment) => ({ ...environment, featureLevel: 1 });
   scene.boot('node-1', 'node-2');
@@ -54,31 +55,37 @@ it('the cluster keeps the turns of feature level 1 until its last node is upgrad
   expect([idleDelayS(scene), requiredLevel(scene)]).toEqual([64, 2]);
 });
 
-it.each(['proposed', 'limited', 'switched'])('one node survives a partition at the step %s of a change', (step) => {
-  const versions = agents(20, 20);
-  const scene = started(withParameters(''), versions);
-  versions['node-1'].powerTimeoutS = 60;
-  const hasStep = (name: string): boolean => scene.core(name).state.orderTimes?.change?.step === step;
-  while (!hasStep('node-1') && !hasStep('node-2')) expect(scene.cluster.queue.runNext(100_000)).toBe(true);
-  scene.cut('node-2');
-  scene.runUntil(() => scene.fenced.length > 0, 300_000);
-  scene.runFor(5000);
-  expect(scene.fenced).toHaveLength(1);
-});
+it.skipIf(OTHER_BUILD).each(['proposed', 'limited', 'switched'])(
+  'one node survives a partition at the step %s of a change',
+  (step) => {
+    const versions = agents(20, 20);
+    const scene = started(withParameters(''), versions);
+    versions['node-1'].powerTimeoutS = 60;
+    const hasStep = (name: string): boolean => scene.core(name).state.orderTimes?.change?.step === step;
+    while (!hasStep('node-1') && !hasStep('node-2')) expect(scene.cluster.queue.runNext(100_000)).toBe(true);
+    scene.cut('node-2');
+    scene.runUntil(() => scene.fenced.length > 0, 300_000);
+    scene.runFor(5000);
+    expect(scene.fenced).toHaveLength(1);
+  },
+);
 
-it('a node that loses its peer during a change stops fencing after its last turn, and asks for the operator', () => {
-  const versions = agents(20, 20);
-  const scene = started(withParameters(''), versions);
-  versions['node-1'].powerTimeoutS = 60;
-  while (!scene.core('node-1').state.orderTimes) expect(scene.cluster.queue.runNext(100_000)).toBe(true);
-  const reconnect = scene.cluster.devices.disconnect(null, null);
-  scene.cut('node-2');
-  scene.runUntil(() => scene.core('node-1').state.nodes[1]?.fencing?.phase === 'no-device', 300_000);
-  expect(JSON.stringify(scene.core('node-1').status().verdict)).toContain('nyxctl node fence node-2');
-  scene.cluster.devices.disconnect('node-2', null);
-  reconnect();
-  scene.runFor(60_000);
-  expect(scene.fenced).toEqual([]);
-  scene.ask('node-1', { type: 'fence', node: 'node-2', confirm: 'node-2' });
-  scene.runUntil(() => scene.fenced.length > 0);
-});
+it.skipIf(OTHER_BUILD)(
+  'a node that loses its peer during a change stops fencing after its last turn, and asks for the operator',
+  () => {
+    const versions = agents(20, 20);
+    const scene = started(withParameters(''), versions);
+    versions['node-1'].powerTimeoutS = 60;
+    while (!scene.core('node-1').state.orderTimes) expect(scene.cluster.queue.runNext(100_000)).toBe(true);
+    const reconnect = scene.cluster.devices.disconnect(null, null);
+    scene.cut('node-2');
+    scene.runUntil(() => scene.core('node-1').state.nodes[1]?.fencing?.phase === 'no-device', 300_000);
+    expect(JSON.stringify(scene.core('node-1').status().verdict)).toContain('nyxctl node fence node-2');
+    scene.cluster.devices.disconnect('node-2', null);
+    reconnect();
+    scene.runFor(60_000);
+    expect(scene.fenced).toEqual([]);
+    scene.ask('node-1', { type: 'fence', node: 'node-2', confirm: 'node-2' });
+    scene.runUntil(() => scene.fenced.length > 0);
+  },
+);

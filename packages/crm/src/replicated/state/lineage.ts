@@ -19,11 +19,19 @@ function contentDigest(digest: Digest, { document, attributes, overrides, users,
   return digest(JSON.stringify([document, sorted, overrides, ...[users, grants].filter((part) => part !== undefined)]));
 }
 
+/** The feature level from which a restored cluster continues the numbers of its backup. Earlier releases begin at 1. */
+const RESTORED_VERSION_LEVEL = 2;
+
+/** The first version of a restored cluster is already in its history, and follows that of the backup. */
+const restoredVersion = ({ nodes, committed }: ClusterState): number =>
+  nodes.every(({ featureLevel }) => featureLevel === null || featureLevel >= RESTORED_VERSION_LEVEL)
+    ? (committed.documentRevision?.version ?? 0)
+    : 0;
+
 /** Commits a proposal, which becomes the head of the lineage. */
 export function commitVersion(state: ClusterState, proposal: Proposal, digest: Digest): ConfigurationVersion {
   const { committed } = state;
-  // The first version of a restored cluster is already in its history, and follows that of the backup.
-  const sequence = Math.max(versionOf(state) + 1, committed.documentRevision?.version ?? 0);
+  const sequence = Math.max(versionOf(state) + 1, restoredVersion(state));
   const predecessor = committed.version?.digest ?? '';
   const content = contentDigest(digest, proposal);
   const version: ConfigurationVersion = {
