@@ -1,6 +1,6 @@
 /**
  * Divides the test files into three suites. `pnpm test` runs the quick suite, and `pnpm test all` runs all three.
- * For each commit, CI runs the quick and the simulated suite, and a part of the slow suite.
+ * For each commit, CI runs the quick suite, at least half of the simulated suite, and a part of the slow suite.
  */
 import { globSync } from 'node:fs';
 import { join, matchesGlob } from 'node:path';
