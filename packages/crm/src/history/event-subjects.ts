@@ -14,13 +14,13 @@ const namesIn = (...names: readonly unknown[]): string[] => [
   ...new Set(names.flat().flatMap((name) => (typeof name === 'string' ? withoutNumber(name) : []))),
 ];
 
-const namesOf = memoized((entry: StoredEntry) => {
-  const { nodes, resources } = subjectsOf(entry);
-  return { node: namesIn(entry.node, nodes), resource: namesIn(entry.resource, resources) };
-});
+const NAMES_OF = {
+  node: memoized((entry: StoredEntry) => namesIn(entry.node, subjectsOf(entry).nodes)),
+  resource: memoized((entry: StoredEntry) => namesIn(entry.resource, subjectsOf(entry).resources)),
+};
 
 /** Returns the nodes or resources that an event names, without instance numbers. */
-export const namedIn = (entry: StoredEntry, kind: 'node' | 'resource'): readonly string[] => namesOf(entry)[kind];
+export const namedIn = (entry: StoredEntry, kind: 'node' | 'resource'): readonly string[] => NAMES_OF[kind](entry);
 
 /** Returns, for each primitive, its id and the ids of its group and clone. */
 export const resourceFamilies = (configuration: ClusterConfiguration | null): string[][] =>

@@ -20,8 +20,12 @@ const row =
     when: (cause: Cause, effect: Effect, facts: HealthFacts) => boolean = () => true,
   ): Row =>
   (problems, facts) => {
-    const causes = problems.filter((each): each is Cause => isCause(each));
-    return (effect) => (isEffect(effect) ? causes.find((cause) => when(cause, effect as Effect, facts)) : undefined);
+    let causes: readonly Cause[] | undefined;
+    return (effect) => {
+      if (!isEffect(effect)) return undefined;
+      causes ??= problems.filter((each): each is Cause => isCause(each));
+      return causes.find((cause) => when(cause, effect as Effect, facts));
+    };
   };
 
 /** Rows with the same result. Without `absorb` or `keep`, the effect is omitted. */

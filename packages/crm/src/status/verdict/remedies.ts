@@ -46,8 +46,9 @@ function rebuildStep(facts: HealthFacts, { failure }: Problem): StepDraft | null
   if (!failure || !facts.configuration) return null;
   const [node, primitive] = [failure.node, withoutNumber(failure.resource)];
   const resource = databaseNamed(facts.configuration, primitive)?.resource;
+  if (!resource) return null;
   const latest = facts.failures.findLast((each) => each.node === node && withoutNumber(each.resource) === primitive);
-  return resource && latest?.exitCode === NEEDS_COPY ? nextStepOf(rebuildAdvice(facts, resource, node)) : null;
+  return latest?.exitCode === NEEDS_COPY ? nextStepOf(rebuildAdvice(facts, resource, node)) : null;
 }
 
 function rebuildAdvice({ status }: HealthFacts, resource: string, node: string): string {
