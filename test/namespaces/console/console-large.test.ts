@@ -103,6 +103,7 @@ describe.skipIf(!canBrowse)('the console on the large cluster', () => {
     await page.route(/configuration\/draft$/, (route) => route.abort(), { times: 1 });
     await page.route(/configuration\/draft$/, (route) => route.fulfill({ status: 429, json: {} }), { times: 1 });
     await press('削除');
+    await dialog.getByLabel('fax-address').fill('fax-address');
     await dialog.getByLabel('理由').press('Enter');
     await press('閉じる');
     expect(await configured()).toBe(before);
