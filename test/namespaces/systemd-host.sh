@@ -24,7 +24,9 @@ mkdir -p "$disk/upper" "$disk/work" "$root"
 mount -t overlay -o "lowerdir=$base,upperdir=$disk/upper,workdir=$disk/work" overlay "$root"
 if [ "${new:-}" ]; then
   # Make it a fresh Debian installation, without the services, mounts and policies of this machine.
-  rm -rf "$root"/etc/systemd/system/*.wants "$root"/etc/rc?.d/S* "$root/usr/sbin/policy-rc.d" "$root/etc/nyx" "$root/var/lib/nyx"
+  rm -rf "$root"/etc/systemd/system/*.wants "$root/usr/sbin/policy-rc.d" "$root/etc/nyx" "$root/var/lib/nyx"
+  # A disabled init script has K links. Without any link, systemctl could neither enable nor disable it.
+  for link in "$root"/etc/rc?.d/S*; do [ ! -L "$link" ] || mv "$link" "${link%/*}/K${link##*/S}"; done
   : >"$root/etc/fstab"
   tr -d - </proc/sys/kernel/random/uuid >"$root/etc/machine-id"
   echo "$name" >"$root/etc/hostname"

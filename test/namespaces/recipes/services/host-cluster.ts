@@ -41,10 +41,7 @@ const PREPARE_HOST = `echo 'APT::Get::Assume-Yes "true"; APT::Get::Upgrade "fals
 
 /** Runs the commands with which a recipe installs its software, on all hosts. */
 export async function installSoftware({ hosts }: HostSite, { installation }: Recipe): Promise<void> {
-  // A copy of this machine has the packages, but not the links that enable their init scripts. systemctl cannot disable those.
-  const [, unit = 'none'] = installation.match(/disable --now (\S+)/) ?? [];
-  const enable = `[ ! -e /etc/init.d/${unit} ] || { update-rc.d -f ${unit} remove; update-rc.d ${unit} defaults; }`;
-  const script = `set -e; export DEBIAN_FRONTEND=noninteractive; ${enable}\n${installation}`;
+  const script = `set -e; export DEBIAN_FRONTEND=noninteractive\n${installation}`;
   await Promise.all(hosts.map((host) => host.must(script)));
 }
 
