@@ -25,6 +25,7 @@ import {
 import { type ConfiguredState, findNode, onlineNames } from '../replicated/state/cluster-state.ts';
 import { type InstanceKey, instancesOn } from '../replicated/state/instance.ts';
 import { makesRun, mayRunAt, mayRunOn, stateOf } from '../replicated/state/instance-queries.ts';
+import { awaitsFencingAttempt } from './planning/loss-grace.ts';
 import { readyActions, type Shortcut } from './planning/next-steps.ts';
 import { awaitsReprobe } from './planning/reprobe-waits.ts';
 import { withShutdownStops } from './planning/shutdown-stops.ts';
@@ -76,6 +77,11 @@ export const GATES = {
     if (expiredStops(state, configuration, plan).length > 0)
       return actions.filter(({ kind }) => kind === 'clearFailCount');
     const waits = awaitsReprobe(state, model, plan, schedule);
+    return actions.filter((action) => !waits(action));
+  },
+  // The lost node that is the only reason for an interruption has had its time to return.
+  'lost-node': (actions, input) => {
+    const waits = awaitsFencingAttempt(input);
     return actions.filter((action) => !waits(action));
   },
   // The node has stopped everything.

@@ -14,6 +14,7 @@ const gateReasons = (): Readonly<Record<Exclude<GateName, 'authority'>, string>>
   exclusivity: t`the resource may still be running or promoted on another node`,
   unfencing: t`the node has not been unfenced`,
   reprobe: t`resources that were running have not been probed again yet`,
+  'lost-node': t`a lost node may still return before it is fenced`,
   shutdown: t`the node may still be running resources`,
   'concurrent-starts': t`the node is busy with other starts`,
 });

@@ -114,17 +114,10 @@ export class SiteEvents {
     ];
   }
 
-  /**
-   * Lets a host receive nothing for a moment, which is no reason for any interruption. That holds only if all services run on the
-   * other hosts: a separated service yields to a failover as soon as a node is lost, without waiting for its fencing.
-   */
+  /** Lets a host receive nothing for a moment, which is no reason for any interruption. */
   #deafen(random: SeededRandom): string {
     const { hosts, queue, ring } = this.#cluster;
-    const facts = this.#facts;
-    const isIdle = (host: ManagedHost): boolean =>
-      !host.agents?.promoted.size && facts.site.every((service) => facts.hostOf(service) !== host);
-    if (!hosts.some(isIdle)) return 'no host is idle, so none becomes deaf';
-    const deaf = random.pick(hosts.filter(isIdle));
+    const deaf = random.pick(hosts);
     const durationMs = random.between(350, 700);
     for (const { id } of hosts.filter((each) => each !== deaf)) {
       ring.network.cut(id, deaf.id, 0);
