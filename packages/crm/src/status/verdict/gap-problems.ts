@@ -7,7 +7,7 @@ import { hasCode, renderPhrase } from '../../reporting/phrases.ts';
 import type { RecordedGap } from '../../reporting/service-events.ts';
 import { redundancyAdvice } from '../replica-status.ts';
 import type { HealthFacts } from './health-facts.ts';
-import { explainStep } from './outage-problems.ts';
+import { causeOf, explainStep } from './outage-problems.ts';
 import { type About, about, isOn, type Problem } from './problem.ts';
 
 function describeGap({ services }: HealthFacts, { node, resources, cause }: RecordedGap): string {
@@ -111,8 +111,8 @@ function banAdvice({ constraints }: ClusterConfiguration, [{ id, resource, nodes
 export function banProblems(facts: HealthFacts): readonly Problem[] {
   const { configuration, status, assessments, attemptFor, servicesWith } = facts;
   if (!configuration) return [];
-  const stranded = [...assessments].flatMap(([id, { health, fault }]) => {
-    const cause = health.is === 'down' ? health.cause : fault?.cause;
+  const stranded = [...assessments].flatMap(([id, assessment]) => {
+    const cause = causeOf(assessment);
     const lacksNode = cause?.type === 'failed' || (cause?.type === 'stopped' && !cause.lostNode);
     return lacksNode && (status.settled || attemptFor(id)) ? id : [];
   });

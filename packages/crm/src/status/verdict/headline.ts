@@ -9,6 +9,8 @@ import { type StatedCondition, stateSentence } from './wording.ts';
 
 const isRunning = ({ state }: ServiceStatus): boolean => ['healthy', 'degraded', 'no-redundancy'].includes(state);
 
+const idsOf = (services: readonly ServiceStatus[]): string[] => services.map(({ id }) => id);
+
 const sentencesFor = (condition: StatedCondition, names: readonly string[]): readonly string[] =>
   names.length === 0 ? [] : [stateSentence(condition, names)];
 
@@ -34,19 +36,14 @@ export function headlineOf(
   const partial = services.filter(
     (each) => isRunning(each) && !served.includes(each) && stoppedMembers(facts, each.id, false).length > 0,
   );
-  const added = services.map(({ id }) => id).filter((id) => facts.assessments.get(id)?.isNew);
+  const added = idsOf(services).filter((id) => facts.assessments.get(id)?.isNew);
+  const wanted = services.filter((each) => !isSpare(facts, each));
   const main =
     outages.length > 0
       ? outages
       : [
-          ...runningSentences(
-            services.filter((each) => !isSpare(facts, each)),
-            [...partial, ...served],
-          ),
-          ...sentencesFor(
-            'served',
-            served.map(({ id }) => id),
-          ),
+          ...runningSentences(wanted, [...partial, ...served]),
+          ...sentencesFor('served', idsOf(served)),
           ...partialSentences(partial),
           ...stopSentences(facts, services),
         ];
@@ -79,7 +76,7 @@ function outageSentences({ assessments }: HealthFacts, services: readonly Servic
     const assessment = assessments.get(id);
     return assessment && outageCondition(assessment);
   };
-  const affected = services.map(({ id }) => id).filter(conditionOf);
+  const affected = idsOf(services).filter(conditionOf);
   // A dependency can be down while its service is stopped or in maintenance mode.
   const ids = affected.length > 0 ? affected : [...assessments.keys()];
   // One sentence is enough for all services whose state is in doubt.
@@ -92,7 +89,7 @@ function outageSentences({ assessments }: HealthFacts, services: readonly Servic
 
 /** Nyx cannot tell whether clients need the members that are stopped. */
 function partialSentences(partial: readonly ServiceStatus[]): readonly string[] {
-  if (partial.length > 1) return [t`${listed(partial.map(({ id }) => id))} are partly running.`];
+  if (partial.length > 1) return [t`${listed(idsOf(partial))} are partly running.`];
   return partial.map(({ id, nodes }) => t`${id} is partly running on ${listed(nodes)}.`);
 }
 
@@ -106,7 +103,7 @@ function isSpare({ assessments }: HealthFacts, { id, state, severity }: ServiceS
 
 function runningSentences(services: readonly ServiceStatus[], excepted: readonly ServiceStatus[]): readonly string[] {
   const running = services.filter((each) => isRunning(each) && !excepted.includes(each));
-  const names = listed(running.map(({ id }) => id));
+  const names = listed(idsOf(running));
   const nodes = [...new Set(running.flatMap((service) => service.nodes))];
   if (running.length === 0) return [];
   if (running.length === 1) return [t`${names} is running on ${listed(nodes)}.`];
@@ -148,7 +145,7 @@ export function takeoverSentence({ takeovers }: HealthFacts, services: readonly 
   if (services.some(({ state }) => state === 'down' || state === 'unknown')) return null;
   const uncertain = services.filter(({ id, state }) => takeovers.uncertain.includes(id) && state !== 'no-redundancy');
   if (uncertain.length === 0) return promisedTakeover(services);
-  const names = listed(uncertain.map(({ id }) => id));
+  const names = listed(idsOf(uncertain));
   const doubt = t`The failover of ${names} is uncertain: it depends on a promotion score that the agent has not set yet.`;
   return joinSentences([promisedTakeover(services), doubt]);
 }

@@ -138,7 +138,6 @@ function repairFacts(input: StatusInput, view: ConfiguredState | null) {
       const own = configuration && primitiveOf(configuration, primitiveOrInstance);
       return !own || allowsRetry(configuration, own);
     },
-    /** The moves that Nyx does not make for a separated resource of lower priority. */
     /** If `failure` only repeats a fault, returns that fault, and the part of the fail count that is due to such repeats. */
     faultBehind(failure: FailureStatus): { fault: FailureStatus; repeats: number } | null {
       const instance = findInstance(state, failure.resource, failure.node);
@@ -146,6 +145,7 @@ function repairFacts(input: StatusInput, view: ConfiguredState | null) {
       const fault = followUp && listFaults({ ...state, instances: [instance] }).at(-1);
       return fault ? { fault, repeats: followUp.count } : null;
     },
+    /** The moves that Nyx does not make for a separated resource of lower priority. */
     movesForRoom: () => (input.plan ? movesForRoom(input.plan) : []),
     staleReplicas: stale,
     /** Returns a stale replica that this cleanup could promote. */

@@ -47,6 +47,10 @@ export function outageCondition({ health, isPlanned }: ResourceAssessment): Stat
   return isPlanned ? 'starting' : 'down';
 }
 
+/** Why the resources are down, even if their service still answers. */
+export const causeOf = ({ health, fault }: ResourceAssessment): OutageCause | null =>
+  health.is === 'down' ? health.cause : (fault?.cause ?? null);
+
 const OUTAGE_STATES: Readonly<Partial<Record<StatedCondition, HealthState>>> = {
   down: 'down',
   starting: 'down',
@@ -56,10 +60,10 @@ const OUTAGE_STATES: Readonly<Partial<Record<StatedCondition, HealthState>>> = {
 /** Returns one problem for the resources that are down for the same reason. */
 export function outageProblems(facts: HealthFacts): readonly Problem[] {
   const outages = [...facts.assessments].flatMap(([id, assessment]) => {
-    const { health, fault, isCritical, isPlanned } = assessment;
+    const { fault, isCritical, isPlanned } = assessment;
     const condition = fault && !isPlanned ? 'served' : outageCondition(assessment);
     if (condition === null) return [];
-    const cause = health.is === 'down' ? health.cause : (fault?.cause ?? null);
+    const cause = causeOf(assessment);
     // The problem of the absent node would hide the advice about its data.
     const awaited = cause && !facts.recoveryAdviceFor(id) ? awaitedNode(cause) : null;
     return [{ id, condition, cause, awaited, isCritical }];
@@ -95,10 +99,7 @@ export function absorbOutages(facts: HealthFacts, problem: Problem, effects: rea
   const ids = [...facts.assessments.keys()].filter((id) => conditions.has(id));
   // Only one cause is shown at once. Suspended I/O must not be hidden, because its resources look healthy.
   const frozen = outages.flatMap(({ cause }) => (cause?.type === 'replica-frozen' ? renderPhrase(cause.reason) : []));
-  const summary = [...new Set(frozen)].reduce(
-    (text, why) => joinSentences([text, why].map(withPeriod)),
-    problem.summary,
-  );
+  const summary = frozen[0] ? joinSentences([problem.summary, ...new Set(frozen)].map(withPeriod)) : problem.summary;
   const services = problem.services ?? facts.servicesWith(ids);
   // The headline names the services, but not the resources that only support them.
   const unnamed = new Set(ids).isSubsetOf(new Set(services)) ? [] : Map.groupBy(ids, (id) => conditions.get(id));
@@ -156,23 +157,20 @@ function awaitedNode(cause: OutageCause): string | null {
 /** The advice for the top-level resource `top`, which is down because `resource` has failed. */
 function repairStep(facts: HealthFacts, top: string, resource: string): StepDraft {
   const { attemptFor, allowsRetry } = facts;
-  const outlook = attemptFor(top) ? [t`Nyx keeps trying to start the service, but moves nothing that runs.`] : [];
   const untried = [...Map.groupBy(facts.untriedFor(resource), ({ node }) => node)].slice(0, 3).map(([node, bans]) => {
     const commands = new Set(bans.map((ban) => `nyxctl cleanup ${ban.resource} --node ${node}`));
     const cleanups = [...commands].map((command) => marked`\`${command}\``);
     return t`It does not retry on ${node}. To move the service and try there, run ${listedInFull(cleanups)}.`;
   });
   const setting = allowsRetry(resource)
-    ? []
-    : [
-        t`Retries are off for ${resource}. Check its data first: the start of an outdated or damaged copy can lose data.`,
-      ];
+    ? null
+    : t`Retries are off for ${resource}. Check its data first: the start of an outdated or damaged copy can lose data.`;
   const caution = t`Before you work on the data, run \`nyxctl maintenance on\`, and afterward \`nyxctl maintenance off\`.`;
   const { text, action } = cleanupStep(facts, resource);
-  return {
-    text: joinSentences([...outlook, ...(outlook.length > 0 ? untried : []), ...setting, caution, text]),
-    action,
-  };
+  const outlook = attemptFor(top)
+    ? [t`Nyx keeps trying to start the service, but moves nothing that runs.`, ...untried]
+    : [];
+  return { text: joinSentences([...outlook, setting, caution, text]), action };
 }
 
 function unansweredStep(

@@ -8,7 +8,7 @@ import { describeOutageCause } from '../../reporting/service-events.ts';
 import { describeRequest } from '../../reporting/template.ts';
 import { redundancyAdvice } from '../replica-status.ts';
 import type { HealthFacts } from './health-facts.ts';
-import { cleanupStep, explainStep } from './outage-problems.ts';
+import { causeOf, cleanupStep, explainStep } from './outage-problems.ts';
 import type { Problem } from './problem.ts';
 import { stateSentence } from './wording.ts';
 
@@ -162,10 +162,7 @@ function memberProblems(facts: HealthFacts, resource: ResourceStatus): readonly 
 function failureProblems(facts: HealthFacts): readonly Problem[] {
   const { status, failures, assessments, servicesWith } = facts;
   const inOutages = new Set(
-    [...assessments.values()].map(({ health, fault }) => {
-      const cause = health.is === 'down' ? health.cause : fault?.cause;
-      return cause?.type === 'failed' && cause.resource;
-    }),
+    [...assessments.values()].map(causeOf).map((each) => each?.type === 'failed' && each.resource),
   );
   const latest = new Map(failures.map((failure) => [`${withoutNumber(failure.resource)} ${failure.node}`, failure]));
   return status.resources.flatMap(({ id, failCounts, state, node: current, instances }) =>
