@@ -162,6 +162,16 @@ function withTakeoverGap(answer: WhatIfAnswer, { takeoverGaps, resources }: Stat
   return { ...answer, placements, obstacle };
 }
 
+/** The scheduler also assumes that a fencing succeeds that has already failed. */
+function withBlockedFencing(answer: WhatIfAnswer, { fencing }: StatusView): WhatIfAnswer {
+  const targets = fencing.pending.flatMap(({ target, state, lastError }) =>
+    state === 'no-device' || lastError !== null ? target : [],
+  );
+  if (targets.length === 0 || answer.obstacle) return answer;
+  const obstacle = t`Failover is blocked now. This prediction holds only after the fencing of ${listed(targets)} has succeeded.`;
+  return { ...answer, obstacle };
+}
+
 function servingNodes(places: Placement['after']): string[] {
   const promoted = places.filter(({ role }) => role === 'Promoted');
   return [...new Set((promoted.length > 0 ? promoted : places).map(({ node }) => node))].sort();
@@ -176,7 +186,7 @@ function wouldReturn({ state, instances }: ResourceStatus, { after }: Placement)
 
 /** Adds the impact on each service, which is the worst impact on its resources and their dependencies. */
 function withServiceImpacts(prediction: WhatIfAnswer, status: StatusView): WhatIfAnswer {
-  const answer = withTakeoverGap(prediction, status);
+  const answer = withBlockedFencing(withTakeoverGap(prediction, status), status);
   const byId = new Map(answer.placements.map((each) => [each.resource, each]));
   const current = new Map(status.resources.map((each) => [each.id, each]));
   const impactOn = (needed: readonly Placement[], alreadyDown: boolean): Placement['impact'] => {
@@ -188,8 +198,7 @@ function withServiceImpacts(prediction: WhatIfAnswer, status: StatusView): WhatI
       return resource ? { resource, placement } : [];
     });
     const lacksPart = parts.some(
-      ({ resource: { state }, placement }) =>
-        placement.after.length === 0 && (state === 'failed' || state === 'blocked'),
+      ({ resource, placement }) => placement.after.length === 0 && resource.state !== 'maintenance',
     );
     return !lacksPart && parts.some(({ resource, placement }) => wouldReturn(resource, placement))
       ? 'interrupted'

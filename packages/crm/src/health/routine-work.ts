@@ -55,3 +55,9 @@ export function routineProbing(state: ClusterState): 'cleanup' | 'maintenance-of
   if (code === 'failures-cleared') return 'cleanup';
   return code === 'maintenance-ended' ? 'maintenance-off' : null;
 }
+
+/** Whether the cluster is carrying out a request to start one of these primitives. */
+export function isStartRequested(state: ClusterState, primitives: readonly string[]): boolean {
+  const trigger = findEntry(state, seqAt(state, 'trigger'));
+  return trigger?.code === 'start-requested' && primitives.some((id) => id === trigger.parameters.resource);
+}

@@ -78,7 +78,7 @@ import {
   wentDownUnmonitored,
 } from './outage-evidence.ts';
 import { resourceWait } from './resource-waits.ts';
-import { awaitsFirstStart, isNewResource, reportedActivity } from './routine-work.ts';
+import { awaitsFirstStart, isNewResource, isStartRequested, reportedActivity } from './routine-work.ts';
 import { unavailability, unavailableNodes } from './unavailable-nodes.ts';
 
 /** The health of a service. */
@@ -356,6 +356,9 @@ function withProbe(
   if (probe === null) return assessment;
   const silencingStop = probe.finding === 'unanswered' && stopBeforeSilence(view, id, stoppedParts);
   if (silencingStop) return { ...assessment, silencingStop };
+  // The service has answered without the part that is starting now.
+  if (probe.finding === 'served' && assessment.isPlanned && isStartRequested(state, laterMembersOf(view, id)))
+    return { ...assessment, health: { is: 'up', node }, isPlanned: false, nodes: places };
   if (!probe.isConfirmed || (probe.finding !== 'served' && probe.answeredOn.length > 0))
     return { ...assessment, probe };
   if (health.is === 'down') return asServed({ ...assessment, probe }, places);
@@ -380,6 +383,10 @@ function withProbe(
     },
   };
 }
+
+/** A service can run in part without any of these, but not without its first member. */
+const laterMembersOf = ({ configuration }: ServiceView, id: string): readonly string[] =>
+  (serviceLayout(configuration).members.get(id) ?? []).slice(1).map(({ primitive }) => primitive.id);
 
 /** A restart by the host ends by itself, so it must not hide another outage of the same service. */
 const isHostRestart = (health: ServiceHealth): boolean => health.is === 'down' && health.cause?.type === 'restarting';

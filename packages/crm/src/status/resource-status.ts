@@ -33,6 +33,7 @@ import {
 } from '@nyx/scheduler';
 import { resourceWait } from '../health/resource-waits.ts';
 import { awaitsFirstStart, reportedActivity } from '../health/routine-work.ts';
+import type { ResourceAssessment } from '../health/services.ts';
 import type { PrimitiveActivity } from '../replicated/model/activity.ts';
 import { entriesAbout, entriesOfKind } from '../replicated/reporting/journal.ts';
 import { describeWaitForMember } from '../replicated/rules/launch-reports.ts';
@@ -125,6 +126,17 @@ export function resourceStatuses(input: StatusInput): ResourceStatus[] {
     return { ...status, why };
   });
 }
+
+/** A resource that cannot start only because it needs one that is stopped on purpose is stopped too, and not blocked. */
+export const withIntendedStops = (
+  resources: readonly ResourceStatus[],
+  assessments: ReadonlyMap<string, ResourceAssessment>,
+): ResourceStatus[] => {
+  const stopped = new Set(assessments.values().flatMap((each) => each.stopped.keys()));
+  return resources.map((each) =>
+    each.state === 'blocked' && each.node === null && stopped.has(each.id) ? { ...each, state: 'stopped' } : each,
+  );
+};
 
 /** Returns the lost nodes that may run a second copy of a resource that is active here without waiting for fencing. */
 function lostAfterFailover(

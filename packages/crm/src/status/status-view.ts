@@ -20,7 +20,7 @@ import { isUncertainGap } from '../reporting/service-events.ts';
 import { databaseStatuses } from './database-status.ts';
 import { fencingStatus } from './fencing-status.ts';
 import { replicaStatuses } from './replica-status.ts';
-import { resourceStatuses } from './resource-status.ts';
+import { resourceStatuses, withIntendedStops } from './resource-status.ts';
 import { standingByOnFail } from './standby-on-fail.ts';
 import { type BareStatus, collectHealthFacts } from './verdict/health-facts.ts';
 import { withVerdict } from './verdict/verdict.ts';
@@ -40,8 +40,11 @@ const MANAGER_STATES = {
 /** The status lists only the latest failures. */
 const FAILURES_SHOWN = 100;
 
-export const statusView = (input: StatusInput): StatusView =>
-  withVerdict(collectHealthFacts(input, statusWithoutVerdict(input)));
+export function statusView(input: StatusInput): StatusView {
+  const facts = collectHealthFacts(input, statusWithoutVerdict(input));
+  const resources = withIntendedStops(facts.status.resources, facts.assessments);
+  return withVerdict({ ...facts, status: { ...facts.status, resources } });
+}
 
 export function statusWithoutVerdict(input: StatusInput): BareStatus {
   const { state, membership } = input;

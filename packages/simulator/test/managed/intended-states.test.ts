@@ -104,11 +104,29 @@ it.each([
   expect(problemsOn(scene.host('node-2'))[0]).toMatch(/-> Stopped on purpose: extra\. If clients need.*nyxctl restart/);
 });
 
+it.each([
+  ['extra', 'degraded'],
+  ['web', 'down'],
+])('a service is down during the start of %s only if its clients need that part', (resource, expected) => {
+  const text = document('', 2, PROBED).replace(/^( +)web:(.*)$/m, '$&\n$1extra:$2');
+  const scene = Scene.started({ document: text });
+  new SimulatedClients(scene.cluster);
+  scene.runFor(5000);
+  scene.ask('node-2', { type: 'stop', resource });
+  scene.runFor(15_000);
+  scene.ask('node-2', { type: 'start', resource });
+  const status = () => scene.core('node-2').status();
+  scene.runUntil(() => status().resources.some(({ state }) => state === 'starting'));
+  expect(status().verdict.state).toBe(expected);
+});
+
 it.each([DATA, ...GROUP])('a stop of %s in a service on DRBD is its only problem', (resource) => {
   const run = new ReferenceCluster('bmc', 'node-1');
   run.ask({ type: 'stop', resource });
   run.runFor(QUIET_MS);
   expect([problemsOn(run.active), alertsOn(run.active)]).toEqual([[expect.stringContaining('was stopped by')], []]);
+  const states = run.active.manager?.core.status().resources.map(({ state }) => state);
+  expect(states).not.toContain('blocked');
 });
 
 function withStartedDatabase(kind: DatabaseKind): Scene {
