@@ -590,9 +590,14 @@ const LAZY_ROWS: readonly Behaviour[] = ['$DISK.link', '-L $LABEL'].map((device)
  * never end. `$FIXTURE/target/work` does not exist once the disk is unmounted.
  */
 const dispatcher = (directory = '$FIXTURE/target/work'): Step =>
-  sh(`mkdir -p ${directory}; rm -f $FIXTURE/ready
-    "$NODE" -e "setInterval(() => child_process.spawn('sh', ['-c', 'trap : TERM; cd ${directory} && : >$FIXTURE/ready && exec env --ignore-signal=TERM sleep 601']), 100)" >/dev/null 2>&1 &
-    until [ -e $FIXTURE/ready ]; do sleep 0.02; done`);
+  sh(`mkdir -p ${directory}; rm -f ${directory}/ready
+    "$NODE" -e "setInterval(() => child_process.spawn('sh', ['-c', 'trap : TERM; cd ${directory} && : >ready && exec env --ignore-signal=TERM sleep 601']), 100)" >/dev/null 2>&1 &
+    until [ -e ${directory}/ready ]; do sleep 0.02; done`);
+/** Restarts a server whose only use of the disk is its Unix socket. */
+const SOCKET_SERVER = sh(`rm -f $FIXTURE/ready; cd /
+  "$NODE" -e "const serve = () => child_process.spawn('perl', ['-MIO::Socket::UNIX', '-e', process.argv[1], '$FIXTURE']).on('exit', serve); serve()" \\
+    '$SIG{TERM} = "IGNORE"; $socket = IO::Socket::UNIX->new(Local => "$ARGV[0]/target/$$", Listen => 1); open($ready, ">$ARGV[0]/ready"); $0 = "sleep 601"; sleep 601' >/dev/null 2>&1 &
+  until [ -e $FIXTURE/ready ]; do sleep 0.02; done`);
 const END_DISPATCHER = sh('pkill -f "^$NODE -e"; true');
 /** Saves a file by its absolute path a second after SIGTERM. */
 const SAVES_LATE = sh(`rm -f $FIXTURE/target/saved $FIXTURE/target/begun
@@ -629,6 +634,11 @@ const BUSY_DISK_ROWS: readonly Behaviour[] = [
     steps: ['start', BIND_ELSEWHERE, dispatcher('$FIXTURE/source/work'), 'stop', 'monitor'],
     exitCodes: [0, 0, 7],
   }),
+  busyDisk('a program keeps restarting a server that has its socket on the disk', {
+    parameters: DISK,
+    steps: ['start', SOCKET_SERVER, 'stop', 'monitor'],
+    exitCodes: [0, 0, 7],
+  }),
   busyDisk('the kernel holds the detached disk, and a new manager finishes the stop', {
     parameters: DISK,
     steps: [
@@ -651,7 +661,12 @@ const BUSY_DISK_ROWS: readonly Behaviour[] = [
     [
       ['its users must not be killed', { ...DISK, force_unmount: 'false' }, []],
       ['it has no device', MEMORY, []],
-      ['another resource shares it', DISK, [{ action: 'start', otherResource: SECOND }]],
+      // The script would unmount the other resource's mount if that were idle.
+      [
+        'another resource shares it',
+        DISK,
+        [{ action: 'start', otherResource: SECOND }, dispatcher('$FIXTURE/source/other')],
+      ],
       [
         'they use a mount below it',
         DISK,

@@ -65,7 +65,7 @@ export class BusyMounts {
   async killUsers(): Promise<void> {
     const own = this.#devices.of(this.#directory);
     if (own?.detachedDevice === undefined) return;
-    for (const pid of await usersOfDetached(own.fileSystem, own.detachedDevice, this.#commands())) {
+    for (const pid of await usersOfDetached(own, own.detachedDevice, this.#commands())) {
       try {
         if (pid !== 1 && pid !== process.pid) process.kill(pid, 'SIGKILL');
       } catch {

@@ -1,6 +1,7 @@
 /** Finds the processes that keep a file system in use, so that a stop can kill them, or name them in its error. See proc(5). */
 import { listed, t } from '@nyx/foundation';
 import { readKernelFile } from '../host/kernel-files.ts';
+import type { Mount } from '../host/mount-table.ts';
 import type { AgentProcessContext } from './agent-process.ts';
 import { HostCommands } from './host-commands.ts';
 
@@ -22,23 +23,28 @@ const BY_DEVICE = `cd /proc
 grep -l "^[0-9]* [0-9]* $1 " [0-9]*/mountinfo | grep . ||
   echo [0-9]*/cwd [0-9]*/root [0-9]*/exe [0-9]*/fd/* | xargs stat -L --cached=always -c '%n %Hd:%Ld' | grep " $1$"`;
 
-/** Prints the links to the files with the device number `$1`, and the memory maps that have the file system `$2`. */
-const USERS = `cd /proc
+/**
+ * Prints the links to the files with the device number `$1`, the memory maps that have the file system `$2`, and the links to the
+ * Unix sockets that were bound below the directory `$3`. A socket has a device of its own, but holds the file system too.
+ */
+const USERS = String.raw`cd /proc
 echo [0-9]*/cwd [0-9]*/root [0-9]*/exe [0-9]*/fd/* | xargs stat -L --cached=always -c '%n %d' | grep " $1$"
-echo [0-9]*/maps | xargs grep -l "^[^ ]* [^ ]* [^ ]* $2 "`;
+echo [0-9]*/maps | xargs grep -l "^[^ ]* [^ ]* [^ ]* $2 "
+sockets=$(grep -F " $3/" net/unix | awk '{ print "socket:[" $7 "]" }')
+[ -z "$sockets" ] || find [0-9]*/fd -lname 'socket:*' -printf '%p %l\n' | grep -F "$sockets"`;
 
 const pidsIn = (paths: string): readonly number[] =>
   [...new Set(paths.match(/^\d+/gm))].map(Number).toSorted((left, right) => left - right);
 
 /** Returns the processes that use a file system without a mount point, or none if the search fails. Never rejects. */
 export async function usersOfDetached(
-  fileSystem: string,
+  { fileSystem, mountPoint }: Mount,
   device: number,
   commands: HostCommands,
 ): Promise<readonly number[]> {
   const inMaps = fileSystem.replace(/\d+/g, (number) => Number(number).toString(16).padStart(2, '0'));
   const { stdout } = await commands
-    .call('/bin/sh', '-c', USERS, 'sh', String(device), inMaps)
+    .call('/bin/sh', '-c', USERS, 'sh', String(device), inMaps, mountPoint)
     .catch(() => ({ stdout: '' }));
   return pidsIn(stdout);
 }
