@@ -11,7 +11,7 @@ import { type Choice, choiceOf } from './candidates.ts';
 import { Decider } from './decide.ts';
 import { decisionOrderOf } from './decision-order.ts';
 import { brokenLinks, type Context, fitOn } from './fit.ts';
-import { linksBetween, yieldingLink } from './links.ts';
+import { Links, linksBetween, yieldingLink } from './links.ts';
 import { nodesOf } from './nodes.ts';
 import type { OptionalMove } from './optional-moves.ts';
 import type { Link, Placeable, Unit } from './placeable.ts';
@@ -56,12 +56,18 @@ export function place(
     return inVain.size === 0 ? { context, choices } : decideAll(yields, inVain);
   };
   const first = decideAll([]);
-  // A dependent cannot run without its prerequisite, but may have got the capacity that the prerequisite lacks.
-  const stranded = strategy === 'default' ? [] : strandedAmong(resources, waits, (each) => runningIn(first, each));
-  const yields = stranded.map((pair) => yieldingLink(...pair));
-  const second = yields.length === 0 ? first : decideAll(yields);
-  const isBetter = yields.some(({ primary }) => runningIn(second, primary) > runningIn(first, primary));
-  const { context, choices } = isBetter ? second : first;
+  // A dependent may have got the capacity that its prerequisite lacks. Once it yields, another one may take that.
+  let [last, yields]: [Round, readonly Link[]] = [first, []];
+  while (strategy !== 'default') {
+    const known = new Links(yields);
+    const stranded = strandedAmong(resources, waits, (each) => runningIn(last, each));
+    const added = stranded.filter(([own, other]) => !known.toPrimaries(own).some(({ primary }) => primary === other));
+    if (added.length === 0) break;
+    yields = [...yields, ...added.map((pair) => yieldingLink(...pair))];
+    last = decideAll(yields);
+  }
+  const isBetter = yields.some(({ primary }) => runningIn(last, primary) > runningIn(first, primary));
+  const { context, choices } = isBetter ? last : first;
   const optionalMoves = [...choices.values()].map(({ optionalMove }) => optionalMove).filter((move) => move !== null);
   return { targets: targetsOf(context, choices, slots, observation), optionalMoves };
 }

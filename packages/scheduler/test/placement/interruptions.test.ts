@@ -235,6 +235,7 @@ const using = (id: string, priority: number): PrimitiveModel => ({ ...ranked(id,
 const ONE_FITS = { nodes: [{ utilization: { cpu: 1 } }], options: { placementStrategy: 'utilization' } } as const;
 const HEIRS = { ...ONE_FITS, resources: [ranked('web', 10), using('cache', 0), using('db', 5)] };
 
+const sized = (id: string, cpu: number) => ({ ...using(id, 0), utilization: { cpu } });
 const STARVED = { ...ONE_FITS, resources: [using('app', 0), using('db', 0)], now: 'app' };
 
 check('a dependent does not hold the capacity of its prerequisite', [
@@ -249,6 +250,20 @@ check('a dependent does not hold the capacity of its prerequisite', [
     'not through a resource in between',
     plus({ ...STARVED, resources: [...STARVED.resources, 'proxy'] }, after('db', 'proxy'), after('proxy', 'app')),
     'db proxy',
+  ],
+  [
+    'not in the middle of a chain whose end has yielded to it',
+    plus(
+      {
+        nodes: [{ utilization: { cpu: 4 } }],
+        options: ONE_FITS.options,
+        resources: [sized('web', 2), sized('app', 3), sized('db', 2)],
+        now: 'web',
+      },
+      after('db', 'app'),
+      after('app', 'web'),
+    ),
+    'web db',
   ],
   [
     'not if the prerequisite follows another resource',
