@@ -149,7 +149,7 @@ export function insufficientCapacityCause(lookup: PlanIndex, { resource }: Resou
     short.length === 0 ? t`${stripInstance(resource)} needs more capacity than the node has free` : joinClauses(short);
   return plainCause(sentence, {
     remedy: remedy({
-      instructions: t`move other resources off the node, or lower the utilization of ${stripInstance(resource)}`,
+      instructions: t`move other resources off the node, raise its capacity, or lower the utilization of ${stripInstance(resource)}`,
     }),
   });
 }
