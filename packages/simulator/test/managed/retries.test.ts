@@ -247,6 +247,43 @@ describe('a retry', () => {
     expect(failing(/start data node-2/, { document: ON_DATA }).workIn(1.5)).toEqual([]);
   });
 
+  const VOLUME = `  data: { promotable: {}, primitive: { ${DUMMY} }, retry: true }`;
+  const address = (id: string, last: number): string =>
+    `  ${id}: { agent: ocf:heartbeat:IPaddr2, parameters: { ip: 10.1.0.${last} } }`;
+  const ON_VOLUME = '{ colocate: web, with: promoted data }, { order: [promote data, web] }';
+
+  it('starts a volume that two services lack no more often than for one', () => {
+    const startsWith = (constraints: string): number => {
+      const text = [VOLUME, address('web', 201), address('reports', 202), `constraints: [${constraints}]`].join('\n');
+      let isBroken = false;
+      const scene = Scene.started({
+        document: withResources(text),
+        agent: ({ kind, resource }) => {
+          // The slow stop makes the two services begin their delays at different times.
+          if (kind === 'stop' || kind === 'demote') return resource === 'reports' ? { durationMs: 2000 } : null;
+          return isBroken && resource === 'data' ? { exitCode: kind === 'start' ? 1 : 7, takesEffect: false } : null;
+        },
+      });
+      isBroken = true;
+      scene.runFor(MINUTE_MS);
+      return scene.log.filter((line) => line.startsWith('start data')).length;
+    };
+    expect(startsWith(`${ON_VOLUME}, { colocate: reports, with: unpromoted data }`)).toBe(startsWith(ON_VOLUME));
+  });
+
+  it('ends before the volume moves to the only node on which a clone has started', () => {
+    const cache = `  cache: { clone: {}, primitive: { ${DUMMY} } }`;
+    const constraints = `constraints: [${ON_VOLUME}, { colocate: web, with: cache }, { order: [cache, web] }]`;
+    const text = withResources([VOLUME, cache, address('web', 201), constraints].join('\n'));
+    const { scene, fault, repair } = failing(null, { document: text });
+    const before = scene.placeOf('web');
+    fault.pattern = /(start|monitor) cache/;
+    scene.runUntil(() => scene.core('node-1').state.retries.length > 0, MINUTE_MS);
+    repair('web', new RegExp(`start cache ${before}`));
+    // The checker of retries rejects a demotion during the attempt.
+    expect(scene.placeOf('web')).not.toBe(before);
+  });
+
   it('does not move a prerequisite that a working service shares', () => {
     const text = withResources(`  disk: { ${DUMMY} }\n  web: { ${DUMMY} }\n  queue: { ${DUMMY} }
 constraints: [{ colocate: web, with: disk }, { colocate: queue, with: disk }]`);
