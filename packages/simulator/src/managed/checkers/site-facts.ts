@@ -28,6 +28,13 @@ interface Instance {
   hasFailedLately: boolean;
 }
 
+type Entry = ReturnType<typeof reportingOf>['journal'][number];
+
+/** A cleanup clears all failures, and the recovery of a host's network clears those that it may have caused. */
+const clearsFailures = ({ code, node, parameters }: Entry, host: string, id: string): boolean =>
+  code === 'failures-cleared' ||
+  (code === 'network-recovered' && node === host && [parameters.resources].flat().includes(id));
+
 export class SiteFacts implements ManagedChecker {
   readonly property = 'the true state of a site is recorded';
   evaluations = 1;
@@ -92,9 +99,11 @@ export class SiteFacts implements ManagedChecker {
     const journal = manager ? reportingOf(manager.core.state).journal : [];
     const news = journal.slice(journal.findLastIndex(({ seq }) => seq <= this.#seenSeq) + 1);
     this.#seenSeq = news.at(-1)?.seq ?? this.#seenSeq;
-    if (!news.some(({ code }) => code === 'failures-cleared')) return;
-    for (const instance of [...this.#instances.values()].flatMap((each) => [...each.values()]))
-      Object.assign(instance, { failures: 0, hasFailedPromotion: false, hasFailedLately: false });
+    for (const entry of news)
+      for (const [{ name }, instances] of this.#instances)
+        for (const [id, instance] of instances)
+          if (clearsFailures(entry, name, id))
+            Object.assign(instance, { failures: 0, hasFailedPromotion: false, hasFailedLately: false });
   }
 
   #noteAvoidance(host: ManagedHost, isAvoided: boolean): void {
