@@ -36,8 +36,8 @@ function* testsOf(comparison: Comparison): Generator<Test> {
     resource: placeable.id,
     measure,
   });
-  const total = (pick: (outcome: Outcome) => readonly Preference[]) => (forecast: Forecast) =>
-    forecast.outcomes.reduce((sum, outcome) => sum + sumOf(pick(outcome)), 0);
+  const total = (criterion: Criterion, part: 'weighed' | 'minor'): Test =>
+    own(criterion, ({ outcomes }) => outcomes.reduce((sum, outcome) => sum + sumOf(outcome[part]), 0));
   const losses = affected.length === 1 && placeable.parts.length === 1 ? [] : possibleLosses(comparison);
   // Most units have only finite scores, and skip the tests for the others.
   const hasStrong = forecasts.some(({ outcomes }) => outcomes.some(({ weighed }) => weighed.some(isStrong)));
@@ -75,18 +75,12 @@ function* testsOf(comparison: Comparison): Generator<Test> {
   for (const test of losses) if (test.criterion === 'others') yield test;
   // The preference of a separated service must not keep that service from running.
   yield* mustPrefer.filter(({ influence }) => influence === 'other');
-  yield own(
-    'score',
-    total(({ weighed }) => weighed),
-  );
+  yield total('score', 'weighed');
   for (const [index, each] of affected.entries()) {
     yield { criterion: 'stay', resource: each.placeable.id, measure: ofOutcome(index, stayingIn) };
   }
   for (const test of losses) if (test.criterion === 'no-influence') yield test;
-  yield own(
-    'no-influence',
-    total(({ minor }) => minor),
-  );
+  yield total('no-influence', 'minor');
   for (const measure of LOAD[context.strategy]) yield own('load', ({ fit }) => measure(context, fit.node, unit));
   yield own('name', ({ fit }) => -fit.node.index);
 }
@@ -150,7 +144,13 @@ const runsMore = (moved?: Outcome, kept?: Outcome): boolean =>
   kept !== undefined &&
   moved.placeable.parts.some((_, member) => runningIn(moved, member) > runningIn(kept, member));
 
-/** Returns the affected placeables whose service, as a whole, runs more or has a higher score with the move than without it. */
+/** No sum of preferences outweighs it. */
+const FAILED_PROMOTION_SCORE = 1000 * INFINITY;
+
+const isOnFailedNode = ({ placeable, fits }: Outcome): number =>
+  Number(fits.some(({ running, node }) => running > 0 && placeable.promotes?.failedOn.has(node)));
+
+/** Returns the affected placeables whose service runs more with the move, or has a higher score and avoids its failed promotions. */
 function betterOffIn(
   { context, affected }: Comparison,
   best: Forecast,
@@ -160,7 +160,7 @@ function betterOffIn(
   const serviceOf = ({ placeable }: Affected) => context.ranks.get(placeable)?.service ?? placeable;
   const gains = new Map<ReturnType<typeof serviceOf>, number>();
   for (const [index, each] of affected.entries()) {
-    const scoreIn = ofOutcome(index, scoreOf);
+    const scoreIn = ofOutcome(index, (outcome) => scoreOf(outcome) - FAILED_PROMOTION_SCORE * isOnFailedNode(outcome));
     const gain = runsMore(best.outcomes[index], stay.outcomes[index]) ? Infinity : scoreIn(best) - scoreIn(stay);
     gains.set(serviceOf(each), (gains.get(serviceOf(each)) ?? 0) + gain);
   }

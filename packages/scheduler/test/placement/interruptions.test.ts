@@ -722,6 +722,17 @@ const REFUSED = {
 check('a failed promotion', [
   ['bans the role, and the replica keeps running', REFUSED, 'v1* v2* web | v1 v2'],
   ['also against a move', plus(REFUSED, move('web', 'n2')), 'v1* v2* web | v1 v2'],
+  [
+    'and a separated service does not move to force the role there',
+    {
+      ...plus(REFUSED, separate('web', 'mail'), move('web', 'n2')),
+      nodes: [{}, {}, {}],
+      resources: [...REFUSED.resources, 'mail'],
+      now: 'v1* v2* web | v1 v2 | mail v1 v2',
+      scores: { v1: [5, 5, null], v2: [5, 5, null] },
+    },
+    'v1* v2* web | v1 v2 | v1 v2 mail',
+  ],
   ['but not if the other node is in standby', { ...REFUSED, nodes: [{ standby: true }, {}] }, '| v1* v2* web'],
   ['or cannot run the whole service', plus(REFUSED, ban('web', 'n1')), 'v1 v2 | v1* v2* web'],
   ['or has no score', { ...REFUSED, scores: { v1: [5, 5], v2: [null, 5] } }, 'v1 v2 | v1* v2* web'],
