@@ -22,8 +22,8 @@ interface Instance {
   isStarted: boolean;
   isProbed: boolean;
   failures: number;
-  /** True if the last promotion has failed. */
-  hasFailedPromotion: boolean;
+  /** How many promotions in a row have failed. */
+  failedPromotions: number;
   /** False after a boot or a successful start. Whether the earlier failures still ban the node depends on retries and other hosts. */
   hasFailedLately: boolean;
 }
@@ -61,7 +61,7 @@ export class SiteFacts implements ManagedChecker {
     return entryOf(
       entryOf(this.#instances, host, () => new Map<string, Instance>()),
       id,
-      () => ({ isStarted: false, isProbed: false, failures: 0, hasFailedPromotion: false, hasFailedLately: false }),
+      () => ({ isStarted: false, isProbed: false, failures: 0, failedPromotions: 0, hasFailedLately: false }),
     );
   }
 
@@ -73,7 +73,7 @@ export class SiteFacts implements ManagedChecker {
     const isFailure = hasFailed(operation, ending);
     if (kind === 'probe') instance.isProbed = true;
     if (kind === 'start') Object.assign(instance, { isStarted: !isFailure, hasFailedLately: isFailure });
-    if (kind === 'promote') instance.hasFailedPromotion = isFailure;
+    if (kind === 'promote') instance.failedPromotions = isFailure ? instance.failedPromotions + 1 : 0;
     if (!isFailure) return;
     instance.failures += kind === 'start' ? Infinity : 1;
     instance.hasFailedLately = true;
@@ -86,7 +86,7 @@ export class SiteFacts implements ManagedChecker {
       Object.assign(instance, {
         isStarted: false,
         isProbed: false,
-        hasFailedPromotion: false,
+        failedPromotions: 0,
         hasFailedLately: false,
       });
   }
@@ -103,7 +103,7 @@ export class SiteFacts implements ManagedChecker {
       for (const [{ name }, instances] of this.#instances)
         for (const [id, instance] of instances)
           if (clearsFailures(entry, name, id))
-            Object.assign(instance, { failures: 0, hasFailedPromotion: false, hasFailedLately: false });
+            Object.assign(instance, { failures: 0, failedPromotions: 0, hasFailedLately: false });
   }
 
   #noteAvoidance(host: ManagedHost, isAvoided: boolean): void {

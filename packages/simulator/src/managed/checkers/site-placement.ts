@@ -110,7 +110,7 @@ export class PromotionsAreJustified implements ManagedChecker {
     const attempt = this.#attempts.get(`${host.name} ${volume}`);
     const { fromMs = 0, untilMs = -Infinity } = this.#unreached.get(other) ?? {};
     const isUnreached = untilMs >= this.#cluster.queue.nowMs - DISPATCH_MS;
-    const isFirst = facts.instance(host, volume).failures === 1;
+    const isFirst = facts.instance(host, volume).failedPromotions === 1;
     if (isUnreached && (fromMs + UNREACHED_MS > (attempt?.endedMs ?? 0) || isFirst)) {
       this.onBanYielded();
       return true;
@@ -141,7 +141,7 @@ export class PromotionsAreJustified implements ManagedChecker {
     const isUncontested = ({ name }: ManagedHost): boolean =>
       (this.#contestedMs.get(`${name} ${service.id}`) ?? -Infinity) < knownMs;
     const choices = facts.hosts.filter((to) => to !== host && isSteady(to) && isUncontested(to));
-    const { hasFailedPromotion } = facts.instance(host, resource);
+    const hasFailedPromotion = facts.instance(host, resource).failedPromotions > 0;
     const sound = hasFailedPromotion && choices.find((to) => !this.#hasNewFault(to, service, host, resource));
     if (sound)
       throw violation(`where that has failed, although ${sound.name} can run ${service.id} and has no new fault`);
