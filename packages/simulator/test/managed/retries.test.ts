@@ -284,6 +284,28 @@ describe('a retry', () => {
     expect(scene.placeOf('web')).not.toBe(before);
   });
 
+  it('waits while a separated service is busy', () => {
+    const text = withResources(`  web: { ${DUMMY}, operations: { stop: { timeout: 2m } } }\n  mail: { ${DUMMY} }
+constraints: [{ separate: mail, from: web }]`);
+    const scene = new Scene({
+      document: text,
+      agent: ({ kind, resource }) => {
+        if (kind === 'stop' && resource === 'web') return { durationMs: MINUTE_MS };
+        return kind === 'start' && resource === 'mail' ? { exitCode: 1, takesEffect: false } : null;
+      },
+    });
+    scene.boot();
+    scene.settle();
+    const from = scene.log.length;
+    scene.ask('node-1', { type: 'restart', resource: 'web' });
+    scene.runUntil(() => scene.log.slice(from).some((line) => line.startsWith('start mail')), 2 * MINUTE_MS);
+    expect(scene.log.slice(from).map((line) => line.replace(/ node-.$/, ''))).toEqual([
+      'stop web',
+      'start web',
+      'start mail',
+    ]);
+  });
+
   it('does not move a prerequisite that a working service shares', () => {
     const text = withResources(`  disk: { ${DUMMY} }\n  web: { ${DUMMY} }\n  queue: { ${DUMMY} }
 constraints: [{ colocate: web, with: disk }, { colocate: queue, with: disk }]`);

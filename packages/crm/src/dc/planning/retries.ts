@@ -5,7 +5,17 @@
  * says nothing about any of them, and Nyx learns of its end only by trying. `retry-trials.ts` chooses the node.
  */
 
-import { namesInState, type PlacedPrimitive, type ServiceDefinition, serviceLayout, withoutNumber } from '@nyx/config';
+import {
+  type ClusterConfiguration,
+  namesInState,
+  type PlacedPrimitive,
+  primitiveOf,
+  type ServiceDefinition,
+  serviceLayout,
+  topLevelOf,
+  withoutNumber,
+} from '@nyx/config';
+import { memoized } from '@nyx/foundation';
 import { type Moment, toEpochMs } from '../../replicated/messages/moment.ts';
 import type { RetryProgress, RetryUpdate } from '../../replicated/messages/retry-messages.ts';
 import { missingNames } from '../../replicated/rules/failure-expiry.ts';
@@ -102,9 +112,33 @@ const isOver = ({ sinceMs, durationMs }: RetryProgress, clusterMs: number): bool
 
 interface Facts extends StrandedService {
   readonly isBlocked: boolean;
-  /** The ordinary recovery, or the last attempt, has not ended. */
+  /** The ordinary recovery or the last attempt has not ended, or a separated service is moving, which an attempt could turn back. */
   readonly isBusy: boolean;
 }
+
+/** For each service, the resources of the services that a constraint separates it from, by their names in the state. */
+const rivalsIn = memoized((configuration: ClusterConfiguration): ReadonlyMap<string, readonly string[]> => {
+  const { services, members, usersOf } = serviceLayout(configuration);
+  const partsOf = new Map(services.map(({ id, parts }) => [id, parts]));
+  const servicesWith = (id: string): readonly string[] => {
+    const placed = primitiveOf(configuration, id);
+    return usersOf.get(placed ? topLevelOf(placed) : id) ?? [];
+  };
+  const rivals = new Map<string, string[]>();
+  const add = (own: string, other: string): void => {
+    const placed = servicesWith(other)
+      .flatMap((id) => partsOf.get(id) ?? [])
+      .flatMap((part) => members.get(part) ?? []);
+    const names = placed.flatMap((each) => namesInState(configuration, each));
+    for (const service of servicesWith(own)) rivals.getOrInsert(service, []).push(...names);
+  };
+  for (const each of configuration.constraints) {
+    if (each.kind !== 'colocation' || each.score > 0) continue;
+    add(each.dependent, each.primary);
+    add(each.primary, each.dependent);
+  }
+  return rivals;
+});
 
 function factsOf(view: TrialView, { id, parts }: ServiceDefinition, attempts: number): Facts {
   const { state, configuration } = view;
@@ -119,7 +153,7 @@ function factsOf(view: TrialView, { id, parts }: ServiceDefinition, attempts: nu
     missing: members.flatMap((placed) => (isKeptStopped(state, placed) ? [] : missingNames(view, placed))),
     waivable: online.filter((instance) => isWaivable(view, instance)),
     isBlocked: all.some(hasFailedStop),
-    isBusy: hasWork(view, names),
+    isBusy: hasWork(view, [...names, ...(rivalsIn(configuration).get(id) ?? [])]),
   };
 }
 
