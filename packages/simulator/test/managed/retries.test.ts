@@ -285,7 +285,7 @@ describe('a retry', () => {
   });
 
   it('waits while a separated service is busy', () => {
-    const text = withResources(`  web: { ${DUMMY}, operations: { stop: { timeout: 2m } } }\n  mail: { ${DUMMY} }
+    const text = withResources(`  web: { ${DUMMY}, operations: { stop: { timeout: 2min } } }\n  mail: { ${DUMMY} }
 constraints: [{ separate: mail, from: web }]`);
     const scene = new Scene({
       document: text,

@@ -11,17 +11,16 @@ import { actionsFor } from '../../replicated/rules/safety.ts';
 import { lostNames } from '../../replicated/state/cluster-state.ts';
 import { fencingOf } from '../../replicated/state/fencing-operation.ts';
 import { mayRunOn } from '../../replicated/state/instance-queries.ts';
-import type { GateInput } from '../gates.ts';
-import { INTERRUPTIONS } from './retry-trials.ts';
+import { INTERRUPTIONS, type TrialView } from './retry-trials.ts';
 
 /** The first plan after a loss can precede the record of the fencing operation. */
-function isFencingDelayed(input: GateInput, node: string): boolean {
+function isFencingDelayed(input: TrialView, node: string): boolean {
   const phase = fencingOf(input.state, node)?.phase ?? 'ended';
   return phase === 'delayed' || (phase === 'ended' && input.configuration.fencing.enabled && may(input, 'fence'));
 }
 
 /** Returns a test of whether the plan would not have an interruption if the nodes that await their fencing were back. */
-export function awaitsFencingAttempt(input: GateInput): (action: GraphAction) => boolean {
+export function awaitsFencingAttempt(input: TrialView): (action: GraphAction) => boolean {
   const { state, model, schedule } = input;
   const awaited = lostNames(state).filter((name) => isFencingDelayed(input, name) && mayRunOn(state, name).length > 0);
   if (awaited.length === 0) return () => false;

@@ -117,27 +117,27 @@ interface Facts extends StrandedService {
 }
 
 /** For each service, the resources of the services that a constraint separates it from, by their names in the state. */
-const rivalsIn = memoized((configuration: ClusterConfiguration): ReadonlyMap<string, readonly string[]> => {
+const separatedIn = memoized((configuration: ClusterConfiguration): ReadonlyMap<string, readonly string[]> => {
   const { services, members, usersOf } = serviceLayout(configuration);
   const partsOf = new Map(services.map(({ id, parts }) => [id, parts]));
   const servicesWith = (id: string): readonly string[] => {
     const placed = primitiveOf(configuration, id);
     return usersOf.get(placed ? topLevelOf(placed) : id) ?? [];
   };
-  const rivals = new Map<string, string[]>();
+  const separated = new Map<string, string[]>();
   const add = (own: string, other: string): void => {
     const placed = servicesWith(other)
       .flatMap((id) => partsOf.get(id) ?? [])
       .flatMap((part) => members.get(part) ?? []);
     const names = placed.flatMap((each) => namesInState(configuration, each));
-    for (const service of servicesWith(own)) rivals.getOrInsert(service, []).push(...names);
+    for (const service of servicesWith(own)) separated.getOrInsert(service, []).push(...names);
   };
   for (const each of configuration.constraints) {
     if (each.kind !== 'colocation' || each.score > 0) continue;
     add(each.dependent, each.primary);
     add(each.primary, each.dependent);
   }
-  return rivals;
+  return separated;
 });
 
 function factsOf(view: TrialView, { id, parts }: ServiceDefinition, attempts: number): Facts {
@@ -153,7 +153,7 @@ function factsOf(view: TrialView, { id, parts }: ServiceDefinition, attempts: nu
     missing: members.flatMap((placed) => (isKeptStopped(state, placed) ? [] : missingNames(view, placed))),
     waivable: online.filter((instance) => isWaivable(view, instance)),
     isBlocked: all.some(hasFailedStop),
-    isBusy: hasWork(view, [...names, ...(rivalsIn(configuration).get(id) ?? [])]),
+    isBusy: hasWork(view, [...names, ...(separatedIn(configuration).get(id) ?? [])]),
   };
 }
 
