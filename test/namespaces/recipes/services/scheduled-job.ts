@@ -6,11 +6,14 @@ import type { HostSite } from '../../host-site.ts';
 import { blockWith } from '../../support/recipes.ts';
 import { type Service, writeCommand } from './service.ts';
 
-/** The hosts share a kernel, so the lock detects a second job on either host. The job takes longer to end than a move would. */
+/**
+ * The hosts share a kernel, so the lock detects a second job on either host. The job takes longer to end than a move would.
+ * systemd also signals the processes that appear while it sends SIGTERM, so the handler's programs must ignore it.
+ */
 const JOB = `#!/bin/sh
 exec >>/mnt/shared/runs 9>/mnt/shared/job.lock
 flock --nonblock 9 || echo overlap
-trap 'sleep 5; mountpoint -q /srv/nyx && echo "ended on $(hostname)"; exit' TERM
+trap 'trap "" TERM; sleep 5; mountpoint -q /srv/nyx && echo "ended on $(hostname)"; exit' TERM
 echo "began on $(hostname)"
 sleep infinity & wait
 `;
