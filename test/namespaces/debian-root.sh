@@ -42,7 +42,6 @@ bootstrap() {
 
 equip() {
   cp -a "$small" "$root.new"
-  touch "$root.new"
   DEBIAN_FRONTEND=noninteractive unshare --mount --pid --fork --kill-child --root="$root.new" --mount-proc \
     apt-get satisfy --yes --no-install-recommends "$software"
   # In Debian 13, each fence agent has its own package. Their metadata does not need the 1 GB of libraries for the clouds.
@@ -59,6 +58,8 @@ flock 9
 if [ ! -d "$root" ]; then
   rm -rf "$root.new"
   "$build" >&2
+  # `cp` and `dpkg` leave older times.
+  touch "$root.new"
   mv "$root.new" "$root"
 fi
 echo "$root"
