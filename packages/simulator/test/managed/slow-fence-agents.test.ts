@@ -75,7 +75,7 @@ it.skipIf(OTHER_BUILD)(
   () => {
     const versions = agents(20, 20);
     const scene = started(withParameters(''), versions);
-    versions['node-1'].powerTimeoutS = 60;
+    versions['node-2'].powerTimeoutS = 60;
     while (!scene.core('node-1').state.orderTimes) expect(scene.cluster.queue.runNext(100_000)).toBe(true);
     const reconnect = scene.cluster.devices.disconnect(null, null);
     scene.cut('node-2');
@@ -89,3 +89,15 @@ it.skipIf(OTHER_BUILD)(
     scene.runUntil(() => scene.fenced.length > 0);
   },
 );
+
+it.skipIf(OTHER_BUILD)('no node orders in a turn that is too short for a new agent, and the service stays', () => {
+  const scene = started(withParameters('power_timeout: 20'), agents(60, 60));
+  scene.ask('node-1', { type: 'configure', origin: 'test', document: withParameters('') });
+  while (!scene.core('node-1').state.orderTimes) expect(scene.cluster.queue.runNext(100_000)).toBe(true);
+  scene.cut('node-2');
+  scene.runUntil(() => scene.core('node-1').state.nodes[1]?.fencing?.phase === 'no-device');
+  expect(JSON.stringify(scene.core('node-1').status().verdict)).toContain('nyxctl node fence node-2');
+  scene.runFor(200_000);
+  expect(scene.fenced).toEqual([]);
+  scene.expectService('node-1');
+});

@@ -46,7 +46,7 @@ import {
 } from '../../replicated/state/cluster-state.ts';
 import type { UnsettledOrder } from '../../replicated/state/fencing-operation.ts';
 import { type Fitness, unfitReason } from '../../replicated/state/fitness.ts';
-import { longestTimes, NO_ORDER_TIMES, timeIn } from '../../replicated/state/order-times.ts';
+import { longestTimes, NO_ORDER_TIMES, reportedBy, timeIn } from '../../replicated/state/order-times.ts';
 import { claimantOf } from '../../replicated/state/overrides.ts';
 import { usesFenceRace } from '../../replicated/state/witness-terms.ts';
 import { type Phrase, phrase, phraseText } from '../../reporting/phrases.ts';
@@ -336,6 +336,19 @@ export interface DelayView extends ConfiguredState {
   readonly isGivingUp: () => boolean;
 }
 
+/** The state with the records that the turns are computed from. */
+const raceStateOf = ({ state, together }: DelayView): ClusterState =>
+  together ? { ...state, devices: together.devices, orderTimes: together.orderTimes ?? NO_ORDER_TIMES } : state;
+
+/** Whether this node's agents need a longer turn than its peer has agreed to. Its order could then cross the peer's. */
+export function needsLongerTurn(view: DelayView, target: string): boolean {
+  const { self, configuration, detectionSkewMs } = view;
+  const state = raceStateOf(view);
+  const times = reportedBy(view.state.orderTimes ?? NO_ORDER_TIMES, self.name);
+  const { ofPeer } = fencingTimesOf(state, configuration, { self: self.name, peer: target }, detectionSkewMs);
+  return fencingTimeOf({ state, configuration, times }, target, detectionSkewMs).ms > ofPeer.ms;
+}
+
 /**
  * The delay from now until the first attempt to fence `target`, and this node's turns if there is a fence race.
  * `restartLeftMs`: how much longer a restart that the target announced may take.
@@ -346,9 +359,7 @@ export function firstAttempt(
   restartLeftMs: number,
 ): FencingDelay & { readonly turns: Turns | null } {
   const { self, configuration, nowMs, together } = view;
-  const state = together
-    ? { ...view.state, devices: together.devices, orderTimes: together.orderTimes ?? NO_ORDER_TIMES }
-    : view.state;
+  const state = raceStateOf(view);
   const node = findNode(state, target);
   if (!node || node.hasMissedDeadline || !isFencedOnlyForLoss(state, target)) return { ms: 0, origin: '', turns: null };
   const times = fencingTimesOf(state, configuration, { self: self.name, peer: target }, view.detectionSkewMs);

@@ -17,7 +17,7 @@ import { findNode } from '../../replicated/state/cluster-state.ts';
 import { fencingOf, fencingOperations, isPending, pendingFencing } from '../../replicated/state/fencing-operation.ts';
 import { usesFenceRace } from '../../replicated/state/witness-terms.ts';
 import { isPhrase, phrase } from '../../reporting/phrases.ts';
-import { type DelayView, firstAttempt, QUERY_WAIT_MAX_MS, settlingMs } from './delay.ts';
+import { type DelayView, firstAttempt, needsLongerTurn, QUERY_WAIT_MAX_MS, settlingMs } from './delay.ts';
 import {
   backOffMs,
   type FencingContext,
@@ -287,7 +287,8 @@ export class FencingReconciler {
     const attempt = operation.attempt + 1;
     const sparesSuccessor = yields && isAboutToExit(view.state, view.self.name);
     // A wait is rounded, so the attempt can be due just before its turn.
-    const hasNoTurn = view.nowMs + 1 >= (timing.turns?.endMs ?? Number.POSITIVE_INFINITY);
+    const isOver = view.nowMs + 1 >= (timing.turns?.endMs ?? Number.POSITIVE_INFINITY);
+    const hasNoTurn = isOver || (timing.turns !== null && needsLongerTurn(view, target));
     const obstacle = sparesSuccessor ? 'successor-spared' : hasNoTurn ? 'turns-used-up' : null;
     const levels = obstacle ? phrase(obstacle, { target }) : levelsToTry(view, target);
     if (isPhrase(levels)) return this.#send(view, target, { step: 'no-device', attempt, reason: levels }, effects);
