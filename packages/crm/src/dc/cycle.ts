@@ -77,7 +77,7 @@ function decide(cycle: Cycle): void {
   const ending = reviewPrimaries(view, plan);
   if (ending) effects.send.push({ type: 'ending-primaries', epoch: view.epoch, ...ending });
   const dispatched = dispatch(cycle, gate(cycle, model, plan));
-  const recovery = recover(cycle, model, plan);
+  const recovery = recover(cycle, model, plan, dispatched !== null);
 
   if (dispatched) memory.pause.begin(state, dispatched, effects);
   else if (!recovery.isDeciding) settle(cycle, model, plan);
@@ -210,13 +210,13 @@ function dispatchOnly(cycle: Cycle, plan: Schedule, ready: readonly GraphAction[
 }
 
 /** Decides what happens to the services that failures have left without a node. A fallback precedes the retries. */
-function recover({ view, effects }: Cycle, model: ClusterModel, plan: Schedule) {
+function recover({ view, effects }: Cycle, model: ClusterModel, plan: Schedule, hasDispatched: boolean) {
   const { epoch } = view;
   const fallbacks = reviewFallbacks({ ...view, model, plan });
   if (fallbacks.update) effects.send.push({ type: 'fallback', epoch, ...fallbacks.update });
   if (fallbacks.update || fallbacks.recheckAtMs !== null)
     return { isDeciding: true, recheckAtMs: fallbacks.recheckAtMs };
-  const retries = reviewRetries({ ...view, model, plan });
+  const retries = reviewRetries({ ...view, model, plan, hasDispatched });
   if (retries.update) effects.send.push({ type: 'retry', epoch, ...retries.update });
   return { isDeciding: false, recheckAtMs: retries.recheckAtMs };
 }

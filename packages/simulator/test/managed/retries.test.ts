@@ -306,6 +306,17 @@ constraints: [{ separate: mail, from: web }]`);
     ]);
   });
 
+  it('does not wait for a separated service whose stop cannot be launched', () => {
+    const text = withResources(`  web: { ${DUMMY} }\n  mail: { ${DUMMY} }
+constraints: [{ separate: mail, from: web }, { locate: mail, avoid: node-2 }, { locate: web, avoid: node-1 }]`);
+    const { scene, repair } = failing(/^start mail/, { document: text });
+    scene.host('node-2').unlaunchable.add('web');
+    scene.ask('node-1', { type: 'stop', resource: 'web' });
+    scene.runFor(10_000);
+    repair('mail');
+    expect(scene.placeOf('web')).toBe('node-2');
+  });
+
   it('does not move a prerequisite that a working service shares', () => {
     const text = withResources(`  disk: { ${DUMMY} }\n  web: { ${DUMMY} }\n  queue: { ${DUMMY} }
 constraints: [{ colocate: web, with: disk }, { colocate: queue, with: disk }]`);

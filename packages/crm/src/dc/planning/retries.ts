@@ -24,6 +24,7 @@ import { isWaivable } from '../../replicated/rules/waivers.ts';
 import { type ConfiguredState, isNodeOnline } from '../../replicated/state/cluster-state.ts';
 import { hasFailedStop } from '../../replicated/state/failures.ts';
 import { instancesOf } from '../../replicated/state/instance.ts';
+import { operationsOnOnlineNodes } from '../../replicated/state/instance-queries.ts';
 import { isKeptStopped } from '../../replicated/state/overrides.ts';
 import { chooseAttempts, hasWork, type StrandedService, type TrialView } from './retry-trials.ts';
 
@@ -41,8 +42,13 @@ export interface RetryReview {
   readonly recheckAtMs: number | null;
 }
 
+interface RetryView extends TrialView, Moment {
+  /** Whether this cycle has dispatched anything, which the state does not show yet. */
+  readonly hasDispatched: boolean;
+}
+
 /** Reviews the retries of all services. Runs the scheduler only for those that are down with waivable failures. */
-export function reviewRetries(view: TrialView & Moment): RetryReview {
+export function reviewRetries(view: RetryView): RetryReview {
   const { state, configuration, clusterMs } = view;
   if (state.retries.length === 0 && !state.instances.some((instance) => isWaivable(view, instance)))
     return { update: null, recheckAtMs: null };
@@ -140,12 +146,15 @@ const separatedIn = memoized((configuration: ClusterConfiguration): ReadonlyMap<
   return separated;
 });
 
-function factsOf(view: TrialView, { id, parts }: ServiceDefinition, attempts: number): Facts {
+function factsOf(view: RetryView, { id, parts }: ServiceDefinition, attempts: number): Facts {
   const { state, configuration } = view;
   const members = parts.flatMap((part) => serviceLayout(configuration).members.get(part) ?? []);
   const names = members.flatMap((placed) => namesInState(configuration, placed));
   const all = instancesOf(state, names);
   const online = all.filter(({ node }) => isNodeOnline(state, node));
+  // A separated service that is blocked must not keep this one down.
+  const isInProgress = view.hasDispatched || operationsOnOnlineNodes(state).length > 0;
+  const separated = isInProgress ? (separatedIn(configuration).get(id) ?? []) : [];
   return {
     id,
     attempts,
@@ -153,7 +162,7 @@ function factsOf(view: TrialView, { id, parts }: ServiceDefinition, attempts: nu
     missing: members.flatMap((placed) => (isKeptStopped(state, placed) ? [] : missingNames(view, placed))),
     waivable: online.filter((instance) => isWaivable(view, instance)),
     isBlocked: all.some(hasFailedStop),
-    isBusy: hasWork(view, [...names, ...(separatedIn(configuration).get(id) ?? [])]),
+    isBusy: hasWork(view, [...names, ...separated]),
   };
 }
 
