@@ -6,6 +6,7 @@
  */
 
 import type { GraphAction, Schedule } from '@nyx/scheduler';
+import { assumingReturned } from '../../replicated/model/instance-model.ts';
 import { may } from '../../replicated/rules/authority.ts';
 import { actionsFor } from '../../replicated/rules/safety.ts';
 import { lostNames } from '../../replicated/state/cluster-state.ts';
@@ -24,14 +25,11 @@ export function awaitsFencingAttempt(input: TrialView): (action: GraphAction) =>
   const { state, model, schedule } = input;
   const awaited = lostNames(state).filter((name) => isFencingDelayed(input, name) && mayRunOn(state, name).length > 0);
   if (awaited.length === 0) return () => false;
-  const nodes = model.nodes.map((node) =>
-    awaited.includes(node.name) ? { ...node, presence: 'member' as const } : node,
-  );
   // The second plan is made only if it is needed.
   let withoutLoss: Schedule | null = null;
   return ({ kind, recordedAs, node }) => {
     if (!INTERRUPTIONS.includes(kind)) return false;
-    withoutLoss ??= schedule({ ...model, nodes });
+    withoutLoss ??= schedule(assumingReturned(model, awaited));
     return !actionsFor(withoutLoss.graph.actions, recordedAs).some((each) => each.kind === kind && each.node === node);
   };
 }

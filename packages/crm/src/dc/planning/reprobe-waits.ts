@@ -9,7 +9,7 @@
 
 import type { ClusterModel, GraphAction, Schedule } from '@nyx/scheduler';
 import { hasDeadline } from '../../replicated/machines/node-machine.ts';
-import { assumingUnchanged } from '../../replicated/model/instance-model.ts';
+import { assumingReturned, assumingUnchanged } from '../../replicated/model/instance-model.ts';
 import { actionsFor } from '../../replicated/rules/safety.ts';
 import { type ClusterState, isRestartingInPlace } from '../../replicated/state/cluster-state.ts';
 import { mayRunAt, mayRunOn } from '../../replicated/state/instance-queries.ts';
@@ -40,16 +40,13 @@ export function awaitsReprobe(
     .map(({ name }) => name)
     .filter((name) => mayRunOn(state, name).length > 0);
   if (probed.length + returning.length === 0) return () => false;
-  const nodes = model.nodes.map((node) =>
-    returning.includes(node.name) ? { ...node, presence: 'member' as const } : node,
-  );
   // The second plan is made only if it is needed.
   let unchanged: Schedule | null = null;
   let unhindered: readonly GraphAction[] | null = null;
   return ({ kind, recordedAs, node }) => {
     const begins = kind === 'start' || kind === 'promote';
     if (!begins && !ENDING_KINDS.includes(kind)) return false;
-    unchanged ??= schedule(assumingUnchanged({ ...model, nodes }, state, probed));
+    unchanged ??= schedule(assumingUnchanged(assumingReturned(model, returning), state, probed));
     const alike = actionsFor(unchanged.graph.actions, recordedAs).filter((other) => other.kind === kind);
     // A resource that has to start anyway does not wait for a better node to return.
     if (begins && probed.length === 0) return alike.length === 0;

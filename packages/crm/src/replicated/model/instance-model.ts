@@ -150,3 +150,9 @@ export function assumingUnchanged(
     inFlight: model.inFlight.filter((action) => action.kind !== 'probe' || !isAssumed(action)),
   };
 }
+
+/** Returns `model` as it would be if the nodes with these names had returned. */
+export const assumingReturned = (model: ClusterModel, names: readonly string[]): ClusterModel => ({
+  ...model,
+  nodes: model.nodes.map((node) => (names.includes(node.name) ? { ...node, presence: 'member' } : node)),
+});
