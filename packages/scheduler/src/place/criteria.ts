@@ -144,11 +144,11 @@ const runsMore = (moved?: Outcome, kept?: Outcome): boolean =>
   kept !== undefined &&
   moved.placeable.parts.some((_, member) => runningIn(moved, member) > runningIn(kept, member));
 
-/** No sum of preferences outweighs it. */
+/** No sum of preferences outweighs it. It does not apply to a ban that may yield, because another node has a new fault. */
 const FAILED_PROMOTION_SCORE = 1000 * INFINITY;
 
-const isOnFailedNode = ({ placeable, fits }: Outcome): number =>
-  Number(fits.some(({ running, node }) => running > 0 && placeable.promotes?.failedOn.has(node)));
+const isFirmlyBanned = ({ placeable, fits }: Outcome): number =>
+  Number(fits.some(({ running, node }) => running > 0 && placeable.promotes?.failedOn.get(node)?.length === 0));
 
 /** Returns the affected placeables whose service runs more with the move, or has a higher score and avoids its failed promotions. */
 function betterOffIn(
@@ -160,7 +160,7 @@ function betterOffIn(
   const serviceOf = ({ placeable }: Affected) => context.ranks.get(placeable)?.service ?? placeable;
   const gains = new Map<ReturnType<typeof serviceOf>, number>();
   for (const [index, each] of affected.entries()) {
-    const scoreIn = ofOutcome(index, (outcome) => scoreOf(outcome) - FAILED_PROMOTION_SCORE * isOnFailedNode(outcome));
+    const scoreIn = ofOutcome(index, (outcome) => scoreOf(outcome) - FAILED_PROMOTION_SCORE * isFirmlyBanned(outcome));
     const gain = runsMore(best.outcomes[index], stay.outcomes[index]) ? Infinity : scoreIn(best) - scoreIn(stay);
     gains.set(serviceOf(each), (gains.get(serviceOf(each)) ?? 0) + gain);
   }

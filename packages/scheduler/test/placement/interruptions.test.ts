@@ -733,6 +733,18 @@ check('a failed promotion', [
     },
     'v1* v2* web | v1 v2 | v1 v2 mail',
   ],
+  [
+    'unless the ban yields to a new fault',
+    {
+      ...plus(REFUSED, separate('web', 'mail'), locate('web', 'n2', 5000)),
+      nodes: [{}, {}, {}],
+      resources: ['mail', ...REFUSED.resources],
+      now: 'v1* v2* web | mail v1 v2 | v1 v2',
+      scores: { v1: [5, 5, null], v2: [5, 5, null] },
+      more: { failCounts: REFUSED.more.failCounts.map((each) => ({ ...each, impairedNodes: ['n1'] })) },
+    },
+    'v1 v2 | v1* v2* web | mail v1 v2',
+  ],
   ['but not if the other node is in standby', { ...REFUSED, nodes: [{ standby: true }, {}] }, '| v1* v2* web'],
   ['or cannot run the whole service', plus(REFUSED, ban('web', 'n1')), 'v1 v2 | v1* v2* web'],
   ['or has no score', { ...REFUSED, scores: { v1: [5, 5], v2: [null, 5] } }, 'v1 v2 | v1* v2* web'],
