@@ -639,6 +639,18 @@ const BUSY_DISK_ROWS: readonly Behaviour[] = [
     steps: ['start', SOCKET_SERVER, 'stop', 'monitor'],
     exitCodes: [0, 0, 7],
   }),
+  busyDisk('a server has its socket in the directory underneath the disk, and survives', {
+    parameters: DISK,
+    steps: [
+      sh(`cd /; "$NODE" --title=underneath -e "net.createServer().listen('$FIXTURE/target/below')" >/dev/null 2>&1 &
+        until [ -S $FIXTURE/target/below ]; do sleep 0.02; done`),
+      'start',
+      dispatcher(),
+      'stop',
+      sh('pkill -x underneath && rm -f $FIXTURE/target/below'),
+    ],
+    exitCodes: [0, 0],
+  }),
   busyDisk('the kernel holds the detached disk, and a new manager finishes the stop', {
     parameters: DISK,
     steps: [

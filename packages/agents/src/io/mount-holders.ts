@@ -26,11 +26,12 @@ grep -l "^[0-9]* [0-9]* $1 " [0-9]*/mountinfo | grep . ||
 /**
  * Prints the links to the files with the device number `$1`, the memory maps that have the file system `$2`, and the links to the
  * Unix sockets that were bound below the directory `$3`. A socket has a device of its own, but holds the file system too.
+ * One that still has its path is in the directory underneath.
  */
 const USERS = String.raw`cd /proc
 echo [0-9]*/cwd [0-9]*/root [0-9]*/exe [0-9]*/fd/* | xargs stat -L --cached=always -c '%n %d' | grep " $1$"
 echo [0-9]*/maps | xargs grep -l "^[^ ]* [^ ]* [^ ]* $2 "
-sockets=$(grep -F " $3/" net/unix | awk '{ print "socket:[" $7 "]" }')
+sockets=$(grep -F " $3/" net/unix | while read -r _ _ _ _ _ _ inode path; do [ -S "$path" ] || echo "socket:[$inode]"; done)
 [ -z "$sockets" ] || find [0-9]*/fd -lname 'socket:*' -printf '%p %l\n' | grep -F "$sockets"`;
 
 const pidsIn = (paths: string): readonly number[] =>
