@@ -741,7 +741,7 @@ check('a failed promotion', [
       resources: ['mail', ...REFUSED.resources],
       now: 'v1* v2* web | mail v1 v2 | v1 v2',
       scores: { v1: [5, 5, null], v2: [5, 5, null] },
-      more: { failCounts: REFUSED.more.failCounts.map((each) => ({ ...each, impairedNodes: ['n1'] })) },
+      more: { failCounts: (REFUSED.more.failCounts ?? []).map((each) => ({ ...each, impairedNodes: ['n1'] })) },
     },
     'v1 v2 | v1* v2* web | mail v1 v2',
   ],
