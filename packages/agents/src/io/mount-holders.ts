@@ -31,7 +31,9 @@ grep -l "^[0-9]* [0-9]* $1 " [0-9]*/mountinfo | grep . ||
 const USERS = String.raw`cd /proc
 echo [0-9]*/cwd [0-9]*/root [0-9]*/exe [0-9]*/fd/* | xargs stat -L --cached=always -c '%n %d' | grep " $1$"
 echo [0-9]*/maps | xargs grep -l "^[^ ]* [^ ]* [^ ]* $2 "
-sockets=$(grep -F " $3/" net/unix | while read -r _ _ _ _ _ _ inode path; do [ -S "$path" ] || echo "socket:[$inode]"; done)
+sockets=$(grep -F " $3/" net/unix | awk '{ print "socket:[" $7 "]"; sub("^[^/]*", ""); print }' |
+  while read -r socket && read -r path
+  do [ -S "$path" ] || echo "$socket"; done)
 [ -z "$sockets" ] || find [0-9]*/fd -lname 'socket:*' -printf '%p %l\n' | grep -F "$sockets"`;
 
 const pidsIn = (paths: string): readonly number[] =>
