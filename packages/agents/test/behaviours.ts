@@ -647,7 +647,7 @@ const BUSY_DISK_ROWS: readonly Behaviour[] = [
       'start',
       dispatcher(),
       'stop',
-      sh('pkill -x underneath && rm -f $FIXTURE/target/below'),
+      sh('pkill -f ^underneath && rm -f $FIXTURE/target/below'),
     ],
     exitCodes: [0, 0],
   }),
