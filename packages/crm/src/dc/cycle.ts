@@ -30,7 +30,7 @@ import { wholeModel } from '../replicated/model/whole-model.ts';
 import { guarded } from '../replicated/reporting/guard.ts';
 import { may } from '../replicated/rules/authority.ts';
 import { type ClusterState, plannedRevision } from '../replicated/state/cluster-state.ts';
-import { operationsOf } from '../replicated/state/instance-queries.ts';
+import { operationsOf, operationsOnOnlineNodes } from '../replicated/state/instance-queries.ts';
 import { clusterModel } from '../scheduling/cluster-model.ts';
 import { armRecheck, type ControllerView, type CycleMemory } from './cycle-memory.ts';
 import { neededTargets } from './fencing/targets.ts';
@@ -216,7 +216,8 @@ function recover({ view, effects }: Cycle, model: ClusterModel, plan: Schedule, 
   if (fallbacks.update) effects.send.push({ type: 'fallback', epoch, ...fallbacks.update });
   if (fallbacks.update || fallbacks.recheckAtMs !== null)
     return { isDeciding: true, recheckAtMs: fallbacks.recheckAtMs };
-  const retries = reviewRetries({ ...view, model, plan, hasDispatched });
+  const isInProgress = hasDispatched || operationsOnOnlineNodes(view.state).length > 0;
+  const retries = reviewRetries({ ...view, model, plan, isInProgress });
   if (retries.update) effects.send.push({ type: 'retry', epoch, ...retries.update });
   return { isDeciding: false, recheckAtMs: retries.recheckAtMs };
 }

@@ -24,7 +24,6 @@ import { isWaivable } from '../../replicated/rules/waivers.ts';
 import { type ConfiguredState, isNodeOnline } from '../../replicated/state/cluster-state.ts';
 import { hasFailedStop } from '../../replicated/state/failures.ts';
 import { instancesOf } from '../../replicated/state/instance.ts';
-import { operationsOnOnlineNodes } from '../../replicated/state/instance-queries.ts';
 import { isKeptStopped } from '../../replicated/state/overrides.ts';
 import { chooseAttempts, hasWork, type StrandedService, type TrialView } from './retry-trials.ts';
 
@@ -43,8 +42,8 @@ export interface RetryReview {
 }
 
 interface RetryView extends TrialView, Moment {
-  /** Whether this cycle has dispatched anything, which the state does not show yet. */
-  readonly hasDispatched: boolean;
+  /** Whether any operation is in flight, or has just been dispatched. */
+  readonly isInProgress: boolean;
 }
 
 /** Reviews the retries of all services. Runs the scheduler only for those that are down with waivable failures. */
@@ -153,8 +152,7 @@ function factsOf(view: RetryView, { id, parts }: ServiceDefinition, attempts: nu
   const all = instancesOf(state, names);
   const online = all.filter(({ node }) => isNodeOnline(state, node));
   // A separated service that is blocked must not keep this one down.
-  const isInProgress = view.hasDispatched || operationsOnOnlineNodes(state).length > 0;
-  const separated = isInProgress ? (separatedIn(configuration).get(id) ?? []) : [];
+  const separated = view.isInProgress ? (separatedIn(configuration).get(id) ?? []) : [];
   return {
     id,
     attempts,
