@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/replica-of-unprobed-primary
 edits:
   - file: packages/crm/src/dc/gates.ts
     find: |
-      !waits(action)
+      awaitsReprobe(state, model, plan, schedule)
     replace: |
-      true
+      () => false

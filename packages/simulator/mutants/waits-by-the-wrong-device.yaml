@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/device-slower-than-another.
 edits:
   - file: packages/crm/src/dc/fencing/delay.ts
     find: |
-      { self: self.name, peer: target }
+      { self: self.name, peer: target }, view.detectionSkewMs
     replace: |
-      { self: target, peer: self.name }
+      { self: target, peer: self.name }, view.detectionSkewMs
