@@ -23,8 +23,6 @@ export interface Database {
   grow(mebibytes: number): string;
   /** Make a replica receive writes without applying them, until `end` runs. `begin` returns at once. */
   readonly stopApplying?: { readonly begin: string; readonly end: string };
-  /** Set if a replica that restarts has lost the writes that it had only received. The operator's `promote` gives them up. */
-  readonly forgetsBacklog?: true;
   /** Makes a replica apply its writes late, for about 15 s. It returns at once. */
   readonly delayReplica?: string;
   /** An administrator's statement on the replica that the server logs, but that changes no data. */

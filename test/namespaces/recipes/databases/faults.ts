@@ -122,7 +122,7 @@ const staleReplicaStartsAlone: Fault = async (trial, roles) => {
 const abandonedPrimary: Fault = async (trial, roles) => {
   const { pair, writer } = trial;
   await leaveStaleReplicaAlone(trial, roles);
-  writer.giveUpWrites();
+  writer.forgetWrites();
   await promote(trial, roles.replica);
   await trial.check('stale replica promoted');
   pair.powerOn(roles.primary);

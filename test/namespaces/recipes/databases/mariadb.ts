@@ -22,7 +22,6 @@ export const mariadb: Database = {
   write: `sed 's/.*/INSERT INTO written VALUES (&); SELECT &;/' | ${CLIENT}`,
   read: `${CLIENT} -e 'SELECT n FROM written'`,
   port: 3306,
-  forgetsBacklog: true,
   directory: '/var/lib/mysql',
   pidFile: '/run/mysqld/mysqld.pid',
   createTable: `mariadb -e "${APPLICATION}"`,

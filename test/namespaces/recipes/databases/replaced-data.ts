@@ -73,15 +73,9 @@ const restoreWithEmptyHost: Fault = async (trial, roles) => {
 
 /** The other node keeps its state, which names the empty node as the last primary. */
 const restoreOfEmptyPrimary: Fault = async (trial, roles) => {
-  const { database, pair, writer } = trial;
-  let applied = writer.count;
-  const outage = async (): Promise<void> => {
-    applied = writer.count;
-    await writer.untilProgress();
-    await Promise.all(pair.nodes.map((node) => pair.powerOff(node)));
-  };
+  const { database, pair } = trial;
+  const outage = () => Promise.all(pair.nodes.map((node) => pair.powerOff(node)));
   await restore(trial, [roles.primary], outage, { [roles.primary]: database.erase });
-  if (database.forgetsBacklog) writer.giveUpWrites(applied);
   await recoverAs(trial, swapped(roles));
   await trial.check('blackout, and restore of the last primary without its data');
 };

@@ -35,7 +35,7 @@ export class Writer {
   readonly #database: Database;
   readonly #describe: () => Promise<string>;
   readonly #acknowledged: number[] = [];
-  readonly #givenUp = new Set<number>();
+  #forgotten = 0;
   #tallied = 0;
   #lastAtMs: number | null = null;
   #pauseMs = 0;
@@ -74,14 +74,9 @@ export class Writer {
     );
   }
 
-  /** The number of acknowledged writes. */
-  get count(): number {
-    return this.#acknowledged.length;
-  }
-
-  /** Gives up the writes that have been acknowledged so far, except for the first `kept`. */
-  giveUpWrites(kept = 0): void {
-    for (const number of this.#acknowledged.slice(kept)) this.#givenUp.add(number);
+  /** Gives up the writes that have been acknowledged so far. */
+  forgetWrites(): void {
+    this.#forgotten = this.#acknowledged.length;
   }
 
   /** Waits for further writes, and then compares all acknowledged writes with the content of the database. */
@@ -92,6 +87,6 @@ export class Writer {
     this.#tallied = expected.length;
     this.#pauseMs = 0;
     const stored = new Set((await text(this.#outputOf(this.#database.read))).split('\n').map(Number));
-    return { ...counts, lost: expected.filter((number) => !stored.has(number) && !this.#givenUp.has(number)) };
+    return { ...counts, lost: expected.slice(this.#forgotten).filter((number) => !stored.has(number)) };
   }
 }
