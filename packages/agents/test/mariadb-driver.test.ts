@@ -209,6 +209,28 @@ describe.runIf(process.getuid?.() === 0 && existsSync('/usr/sbin/mariadbd'))('oc
     expect(await b.rows()).toBe('1,2,3');
   });
 
+  test.each([
+    ['is whole', 'true', '1,2,3,4'],
+    ['ends in a transaction', 'truncate -s -5 "$(tail -n 1 ./*relay*.index)"', '1,2,3'],
+  ])('a replica that is chosen after its crash applies a relay log that %s', async (_, damage, rows) => {
+    expect(await a.write(2)).toBe(true);
+    await expect.poll(() => b.rows()).toBe('1,2');
+    await b.sql('STOP SLAVE SQL_THREAD');
+    expect(await a.write(3)).toBe(true);
+    await b.sql('FLUSH LOCAL RELAY LOGS');
+    expect(await a.write(4)).toBe(true);
+    await Promise.all([a.crash(), b.crash()]);
+    await shell(`cd "$0"; ${damage}`, b.datadir);
+    for (const action of ['start', 'stop', 'start']) await b.run(action);
+    expect(await b.rows()).toBe('1,2');
+    await b.run('promote');
+    expect(await b.rows()).toBe(rows);
+    await a.order({ type: 'rebuild' });
+    await a.run('start');
+    await follow(a, b);
+    expect([await b.write(5), await a.rows()]).toEqual([true, expect.stringContaining(rows)]);
+  });
+
   test('a backup that locks the replica does not block its promotion', async () => {
     const backup = b.sql('FLUSH TABLES WITH READ LOCK; DO SLEEP(100)').catch(() => 'ended');
     await expect.poll(() => b.sql('SHOW PROCESSLIST')).toContain('User sleep');

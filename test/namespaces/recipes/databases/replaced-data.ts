@@ -74,7 +74,12 @@ const restoreWithEmptyHost: Fault = async (trial, roles) => {
 /** The other node keeps its state, which names the empty node as the last primary. */
 const restoreOfEmptyPrimary: Fault = async (trial, roles) => {
   const { database, pair } = trial;
-  const outage = () => Promise.all(pair.nodes.map((node) => pair.powerOff(node)));
+  const outage = async (): Promise<void> => {
+    // The replica then has commits that it has only received. Redis confirms none that it has not applied.
+    if (database.id !== 'redis') await pair.run(roles.replica, database.stopApplying?.begin ?? '');
+    await trial.writer.untilProgress();
+    await Promise.all(pair.nodes.map((node) => pair.powerOff(node)));
+  };
   await restore(trial, [roles.primary], outage, { [roles.primary]: database.erase });
   await recoverAs(trial, swapped(roles));
   await trial.check('blackout, and restore of the last primary without its data');

@@ -1,8 +1,12 @@
 /** Makes a MariaDB replica stop receiving, and apply what it has received. */
+import { resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { t } from '@nyx/foundation';
-import { END_CLIENT_SESSIONS, type MariadbSession, type Row, sqlString } from './mariadb-client.ts';
-import { applyError, hasBacklog, LOOK } from './mariadb-facts.ts';
+import { runClient } from '../client-programs.ts';
+import { formatGtids, LOCAL_DOMAIN } from './gtid.ts';
+import { END_CLIENT_SESSIONS, LOAD, type MariadbSession, type Row, sqlString } from './mariadb-client.ts';
+import { applyError, hasBacklog, LOOK, storedBy } from './mariadb-facts.ts';
+import type { MariadbSettings } from './mariadb-settings.ts';
 
 const POLL_MS = 20;
 /** The clients of a replica lose their sessions this often, because their locks can hold up its backlog. */
@@ -55,4 +59,27 @@ export async function applyBacklog(session: MariadbSession, signal: AbortSignal,
     await session.ask(END_CLIENT_SESSIONS, signal);
     dueMs = performance.now() + CLIENTS_GRACE_MS;
   }
+}
+
+/** Returns the file that lists the relay logs, unless the server has no source. */
+export const relayIndexOf = ({ datadir }: MariadbSettings, { relayIndex, Relay_Log_File }: Row): string | undefined =>
+  Relay_Log_File && resolve(datadir, relayIndex ?? Relay_Log_File.replace(/\d+$/, 'index'));
+
+/** The log can end in the middle of a transaction, which the end of the session then rolls back. */
+const REPLAY = `cd "$0" && setpriv --reuid mysql --regid mysql --init-groups xargs -a "$1" -d '\\n' \
+  mariadb-binlog --no-defaults --skip-gtid-strict-mode --ignore-domain-ids=${LOCAL_DOMAIN} --start-position="$2" |
+  ${LOAD} -S "$3" -u "$4"`;
+
+/**
+ * Applies the commits that the replica had received before its server was restarted. The server would discard them as
+ * soon as a replication thread starts, because it expects its primary to send them again.
+ */
+export async function replayRelayLog(session: MariadbSession, settings: MariadbSettings, signal: AbortSignal) {
+  const look = await session.ask(LOOK, signal);
+  const index = relayIndexOf(settings, look);
+  if (!index || look.Gtid_IO_Pos) return;
+  await session.ask(END_CLIENT_SESSIONS, signal);
+  const { datadir, socket, test_user, test_passwd } = settings;
+  const words = ['sh', '-c', REPLAY, datadir, index, formatGtids(storedBy(look)), socket, test_user];
+  await runClient({ words, environment: { MYSQL_PWD: test_passwd } }, signal);
 }

@@ -9,6 +9,8 @@ export type Row = Readonly<Record<string, string | undefined>>;
 
 /** The client would otherwise print a failed statement, which can contain a password. */
 const BATCH = ['--batch', '--unbuffered', '--skip-reconnect', '--loose-skip-print-query-on-error'];
+/** The command that loads a dump or a log from its input. */
+export const LOAD = 'mariadb --no-defaults --binary-mode --loose-skip-print-query-on-error --max-allowed-packet=1G';
 /** The server's defaults for a session must not change what the statements mean, and none of them is replicated. */
 const SESSION = "SET sql_log_bin = 0, sql_mode = '', autocommit = 1, max_statement_time = 0, NAMES utf8mb4";
 

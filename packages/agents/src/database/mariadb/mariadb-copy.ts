@@ -5,7 +5,7 @@ import { t } from '@nyx/foundation';
 import { ClientProgram, runClient } from '../client-programs.ts';
 import { fileStatus } from '../database-files.ts';
 import type { DriverCall } from '../driver.ts';
-import { askPrimary, asReplicator } from './mariadb-client.ts';
+import { askPrimary, asReplicator, LOAD } from './mariadb-client.ts';
 import { createDirectories, serverWords } from './mariadb-process.ts';
 import type { MariadbSettings } from './mariadb-settings.ts';
 
@@ -19,8 +19,7 @@ const EMPTY_BYTES = 64 << 20;
 /** The replica's own server may still run, with its large buffer pool. */
 const TEMPORARY = ['--skip-log-bin', '--innodb-buffer-pool-size=256M', '--innodb-flush-log-at-trx-commit=0'];
 const DUMP = '--all-databases --routines --events --dump-history --single-transaction --master-data --gtid';
-const LOAD = `set -o pipefail; mariadb-dump "$@" --max-allowed-packet=1G ${DUMP} |
-  MYSQL_PWD= mariadb --no-defaults --binary-mode --loose-skip-print-query-on-error --max-allowed-packet=1G -u root -S "$0"`;
+const COPY = `set -o pipefail; mariadb-dump "$@" --max-allowed-packet=1G ${DUMP} | MYSQL_PWD= ${LOAD} -u root -S "$0"`;
 
 /** The temporary server would share these files with the real one, and they would not be exchanged. */
 const ELSEWHERE =
@@ -68,7 +67,7 @@ export async function copyPrimary(
         throw new Error(t`the temporary server did not start. See ${settings.log}`);
     }
     const dump = asReplicator(settings, host);
-    await runClient({ ...dump, words: ['bash', '-c', LOAD, socket, ...dump.words] }, signal);
+    await runClient({ ...dump, words: ['bash', '-c', COPY, socket, ...dump.words] }, signal);
     server.child.kill('SIGTERM');
     await server.succeeded(signal);
   } finally {

@@ -1,5 +1,5 @@
 /** The driver of `ocf:nyx:mariadb`: a MariaDB primary and a semisynchronous replica. See `docs/guides/recipes/mariadb.md`. */
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { errorMessage, t } from '@nyx/foundation';
 import { OCF_EXIT } from '../../core/ocf-exit-code.ts';
 import { birthOf, freeBytes, RESERVE_BYTES } from '../data-directory.ts';
@@ -15,7 +15,7 @@ import {
 } from '../driver.ts';
 import { stopServer } from '../server-processes.ts';
 import { LocalStatements } from './local-statements.ts';
-import { applyBacklog, CLIENTS_GRACE_MS, stopReceiving } from './mariadb-backlog.ts';
+import { applyBacklog, CLIENTS_GRACE_MS, relayIndexOf, replayRelayLog, stopReceiving } from './mariadb-backlog.ts';
 import { MariadbSession, type Row } from './mariadb-client.ts';
 import { copyPrimary, sizeOfPrimary } from './mariadb-copy.ts';
 import {
@@ -32,7 +32,7 @@ import {
 } from './mariadb-facts.ts';
 import { ASYNCHRONOUS, endCommits, promotion, synchronous } from './mariadb-primary.ts';
 import { launchServer } from './mariadb-process.ts';
-import { connect, resetSource, restoredPosition } from './mariadb-replica.ts';
+import { adoptBackup, connect, restoredPosition } from './mariadb-replica.ts';
 import { layoutOf, MARIADB_PARAMETERS, type MariadbSettings } from './mariadb-settings.ts';
 
 /** How long a killed server may take to release its memory. */
@@ -114,9 +114,8 @@ class MariadbServer implements DatabaseServer {
   }
 
   /** The server writes the PID file at each start, and creates a new index whenever it discards its relay logs. */
-  async #runOf({ relayIndex, Relay_Log_File }: Row): Promise<string> {
-    const index =
-      Relay_Log_File && resolve(this.#settings.datadir, relayIndex ?? Relay_Log_File.replace(/\d+$/, 'index'));
+  async #runOf(look: Row): Promise<string> {
+    const index = relayIndexOf(this.#settings, look);
     return `${(await fileStatus(this.#settings.pid))?.mtimeMs}-${index ? await birthOf(index) : 0}`;
   }
 
@@ -132,10 +131,10 @@ class MariadbServer implements DatabaseServer {
     const look = await this.#look(call.signal);
     if (look.hasLog !== '1')
       throw new DriverError(OCF_EXIT.notConfigured, t`the server has no binary log. Set log_bin in ${config}`);
-    await resetSource(this.#session, this.#settings, look, call.signal);
+    await adoptBackup(this.#session, this.#settings, look, call.signal);
   }
 
-  /** A restart discards the relay log. A server that waits for free space can neither apply that nor shut down. */
+  /** After a restart, only a promotion uses the relay log. A server that waits for free space can neither apply that nor shut down. */
   async prepareStop(call: DriverCall): Promise<void> {
     const look = await this.#look(call.signal).catch(() => null);
     if (look?.isReplica !== '1' || (await waitsForDisk(this.#session, call.signal))) return this.demote(call);
@@ -149,6 +148,7 @@ class MariadbServer implements DatabaseServer {
 
   async promote({ signal, isMixed }: DriverCall): Promise<void> {
     await stopReceiving(this.#session, signal);
+    await replayRelayLog(this.#session, this.#settings, signal);
     // Only an operator gets a replica with an error this far. Another one may have received more since `applyReceived`.
     if (applyError(await this.#look(signal)) === null) await applyBacklog(this.#session, signal);
     const look = await this.#look(signal);

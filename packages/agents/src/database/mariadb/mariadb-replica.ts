@@ -28,9 +28,9 @@ export async function restoredPosition({ datadir }: MariadbSettings, look: Row):
 }
 
 /** A base backup has no binary log, and would show the position at which its server last was a replica. */
-export async function resetSource(session: MariadbSession, settings: MariadbSettings, look: Row, signal: AbortSignal) {
+export async function adoptBackup(session: MariadbSession, settings: MariadbSettings, look: Row, signal: AbortSignal) {
   const restored = await restoredPosition(settings, look);
-  await session.ask(`RESET SLAVE ALL; ${restored ? setPosition(newestOf(restored, look.applied ?? '')) : ''}`, signal);
+  if (restored) await session.ask(`RESET SLAVE ALL; ${setPosition(newestOf(restored, look.applied ?? ''))}`, signal);
 }
 
 const isAmong = (gtid: Gtid, list: string): boolean =>
