@@ -9,6 +9,7 @@
 
 import type { ClusterConfiguration } from '@nyx/config';
 import type { GroupConfiguration, GroupLeaveReason, GroupMember } from '@nyx/membership/client';
+import { phraseText } from '../reporting/phrases.ts';
 import { refusalFor } from '../reporting/refusals.ts';
 import { divergenceOf } from './agreement/divergence.ts';
 import { type Agreed, forceAgreement, isMajority, type PartitionRole } from './agreement/primary-component.ts';
@@ -133,6 +134,15 @@ export class Replica {
     this.integrity = new Integrity(environment.digest);
     this.state = recovered ?? emptyState();
     this.#load(this.state);
+  }
+
+  /** The configurations that are proposed but not committed, in their order. */
+  proposedConfigurations(): readonly ClusterConfiguration[] {
+    return this.state.proposals.flatMap(({ kind, document }) => {
+      if (kind !== 'configuration') return [];
+      const reading = this.#environment.readDocument(document, phraseText('proposed-document'));
+      return reading.ok ? reading.configuration : [];
+    });
   }
 
   /** Takes a state that an earlier manager has stored. Its consequences are in the past. */

@@ -101,3 +101,29 @@ it.skipIf(OTHER_BUILD)('no node orders in a turn that is too short for a new age
   expect(scene.fenced).toEqual([]);
   scene.expectService('node-1');
 });
+
+it.skipIf(OTHER_BUILD).each(['node-1', 'node-2'])(
+  'a partition at any step of the commit of a changed device fences one node, if %s has proposed it',
+  (author) => {
+    const seen = new Set<string>();
+    for (let steps = 0, isCommitted = false; !isCommitted; steps += 1) {
+      const scene = started(withParameters('power_timeout: 3'), agents(20, 20));
+      const { sequence = 0 } = scene.core(author).state.committed.version ?? {};
+      const stepOf = (name: string): string => {
+        const { proposals, committed } = scene.core(name).state;
+        return `${committed.version?.sequence !== sequence ? 'committed' : proposals[0]?.durableOn.length}`;
+      };
+      const both = (): string => `${stepOf('node-1')},${stepOf('node-2')}`;
+      scene.submit(author, { type: 'configure', origin: 'test', document: withParameters('power_timeout: 9') });
+      for (let changes = 0; changes <= steps; changes += 1)
+        for (const before = both(); both() === before;) expect(scene.cluster.queue.runNext(100_000)).toBe(true);
+      seen.add(both());
+      isCommitted = both() === 'committed,committed';
+      scene.cut('node-2');
+      scene.runUntil(() => scene.fenced.length > 0, 300_000);
+      scene.runFor(30_000);
+      expect(scene.fenced).toHaveLength(1);
+    }
+    expect([...seen].filter((each) => /committed,\d|\d,committed/.test(each))).not.toEqual([]);
+  },
+);

@@ -19,7 +19,8 @@
  * that is too short can power off the wrong node, or both nodes.
  *
  * Each node computes the turns of both, so a change to their order or length needs a feature level. The times that the
- * agents need are replicated data too, and change in steps: see `replicated/state/order-times.ts`.
+ * agents need are replicated data too, and change in steps: see `replicated/state/order-times.ts`. For a change of the
+ * configuration, see {@link duringCommit}.
  */
 
 import {
@@ -96,7 +97,7 @@ const OFF_MARGIN = 1.5;
 const WINDOW_MS = 2500;
 /** The time in that window that is reserved for a status query, in addition to its usual duration. */
 const RESPONSE_MS = 500;
-/** The rounds that the lower ID keeps during a change of the order times. They include its first turn in every case. */
+/** The rounds that a node keeps while its peer may follow other times. They include its first turn in every case. */
 const ROUNDS_DURING_CHANGE = 3;
 
 /**
@@ -316,6 +317,34 @@ function turnOrigin(tie: TieBreak, turn: { readonly ms: number; readonly basis: 
   return phrase(tie.peerHeld > tie.selfHeld ? 'yields-by-services' : 'yields-by-id', turn);
 }
 
+/** What a node does not know about its peer while a configuration with other turns is being committed. */
+export interface CommitDoubt {
+  /** This node has committed it, and its peer has not acknowledged that. */
+  readonly isCommitUnseen?: boolean;
+  /** This node has it only as a proposal. These are its times, without the skew. */
+  readonly proposed?: { readonly gracePeriodMs: number; readonly roundMs: number };
+}
+
+/**
+ * A partition can hide a commit from one node. So a node that has committed keeps only its first rounds until its peer
+ * has acknowledged that, and a node that has only the proposal lets those rounds pass.
+ */
+function duringCommit(times: FencingTimes, { together, configuration, detectionSkewMs }: DelayView): FencingTimes {
+  const { isCommitUnseen, proposed } = together ?? {};
+  const limited = isCommitUnseen ? { ...times, roundCount: ROUNDS_DURING_CHANGE } : times;
+  if (!proposed || roundMsOf(times) === 0) return limited;
+  const endMs = proposed.gracePeriodMs + ROUNDS_DURING_CHANGE * (proposed.roundMs + 2 * detectionSkewMs);
+  const rounds = Math.ceil((endMs - fencingGracePeriodOf(configuration)) / roundMsOf(times));
+  return { ...limited, skippedRounds: Math.max(rounds, times.skippedRounds ?? 0) };
+}
+
+/** The longest round of a configuration, without the skew. */
+export function longestRoundMs({ state, configuration }: ConfiguredState): number {
+  const { agreed, change } = state.orderTimes ?? NO_ORDER_TIMES;
+  const view = { state, configuration, times: longestTimes([agreed, change?.next ?? {}]) };
+  return configuration.nodes.reduce((sum, { name }) => sum + fencingTimeOf(view, name, 0).ms, 0);
+}
+
 /** What the delay of a fencing operation depends on. */
 export interface DelayView extends ConfiguredState {
   readonly self: { readonly name: string; readonly id: number };
@@ -329,7 +358,7 @@ export interface DelayView extends ConfiguredState {
   readonly agreedHolder: string | null;
   /** The records from when both of two nodes were last online, which the peer uses too. `null` if they never were. */
   readonly together:
-    | ({ readonly held: NodeRecord['heldAtLoss'] } & Pick<ClusterState, 'devices' | 'orderTimes'>)
+    | ({ readonly held: NodeRecord['heldAtLoss'] } & Pick<ClusterState, 'devices' | 'orderTimes'> & CommitDoubt)
     | null;
   readonly ownImpairment: string | null;
   /** See `ranking.ts`. */
@@ -362,7 +391,8 @@ export function firstAttempt(
   const state = raceStateOf(view);
   const node = findNode(state, target);
   if (!node || node.hasMissedDeadline || !isFencedOnlyForLoss(state, target)) return { ms: 0, origin: '', turns: null };
-  const times = fencingTimesOf(state, configuration, { self: self.name, peer: target }, view.detectionSkewMs);
+  const pair = { self: self.name, peer: target };
+  const times = duringCommit(fencingTimesOf(state, configuration, pair, view.detectionSkewMs), view);
   // Without a usable device this node cannot race, and the operator should learn that without waiting for a turn.
   const twoNode = configuration.quorum.twoNode && times.ofPeer.ms > 0 && usesFenceRace(state);
   const ranks = {
@@ -376,7 +406,7 @@ export function firstAttempt(
   const holder = holdsMore(ranks) ? self.name : target;
   // The peer may have seen this node's standby committed, and then skips a round for lack of an acknowledgment.
   const mayHaveChanged = holder === self.name && ranks.isGivingUp && state.proposals.length > 0;
-  const tie = { ...ranks, isHolderInDoubt: view.agreedHolder !== holder || mayHaveChanged };
+  const tie = { ...ranks, isHolderInDoubt: view.agreedHolder !== holder || mayHaveChanged || !!together?.proposed };
   const inRace = fencingDelay(tie, times);
   const ofTurn = withDelayOfDevice(inRace, configuration, target);
   const silentMs = view.silentMs(target);
