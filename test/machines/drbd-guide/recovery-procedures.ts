@@ -125,7 +125,7 @@ async function lastSurvivorLost(active: Guest, idle: Guest): Promise<void> {
 
 /** Applying the configuration dismisses the versions that only the old host had. */
 async function dismissDivergence(guest: Guest): Promise<void> {
-  await checkProblem(guest, /changed the configuration while separated/);
+  await checkProblem(guest, /made changes while separated/);
   const { document } = (await guest.api<{ document: string }>('configuration')) ?? {};
   await submitChange(guest, 'configuration', { document }, 'PUT');
 }

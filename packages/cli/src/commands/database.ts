@@ -1,6 +1,6 @@
 /** `database rebuild` and `database promote`: the operator's decisions about the two copies of a database. */
 import type { DatabaseCopyStatus } from '@nyx/contract';
-import { capitalized, isNyxError, marked, printableMessage, withPeriod } from '@nyx/foundation';
+import { isNyxError, marked, printableMessage, withPeriod } from '@nyx/foundation';
 import { UsageError } from '../arguments/usage-error.ts';
 import { CHANGE_OPTIONS, runChange, waitOf } from '../changes/change.ts';
 import type { Command } from '../command.ts';
@@ -28,7 +28,7 @@ export const databaseRebuild: Command = {
         `${resource} has no primary to copy from.`,
         marked`Choose one: [[nyxctl database promote ${resource} NODE]]`,
       );
-    const question = `The replica on ${node} is current, and could not take over during the copy. Rebuild it?`;
+    const question = `The replica on ${node} is current. It cannot take over while it is being rebuilt. Rebuild it?`;
     if (copyOn(database, node).state === 'current' && !(await confirmAction(context, options, question)))
       return EXIT.refused;
     const answer = await context.api().rebuildDatabase(resource, node);
@@ -81,9 +81,10 @@ export const databasePromote: Command = {
     } catch (error) {
       const losesData = isNyxError(error) && error.code === 'NYX_CLUSTER_DATABASE_DATA_LOSS';
       if (!losesData || terminal.confirm === null || options.has('json')) throw error;
-      terminal.note(withPeriod(capitalized(printableMessage(error.message))));
-      if (!(await terminal.confirm(`Give up those writes, and promote ${node}?`))) throw error;
-      return send(true);
+      terminal.note(withPeriod(printableMessage(error.message)));
+      if (await terminal.confirm(`Give up those writes, and promote ${node}?`)) return send(true);
+      terminal.note('Nothing was changed.');
+      return EXIT.refused;
     }
   },
 };

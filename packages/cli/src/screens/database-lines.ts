@@ -11,7 +11,7 @@ const WORDS: Readonly<Record<DatabaseCopyStatus['state'], string>> = {
   current: 'current',
   'catching-up': 'catching up',
   broken: 'broken',
-  rebuilding: 'waiting for a new copy',
+  rebuilding: 'being rebuilt',
   held: 'disconnected, may have writes that the primary lacks',
   outdated: 'not current',
   stopped: 'stopped',

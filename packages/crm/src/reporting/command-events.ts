@@ -143,7 +143,7 @@ export const COMMAND_EVENTS = {
     ({ node, resources }) => ({ nodes: [node], resources }),
   ),
   'database-alone': command<{ resource: string; node: string }>(
-    ({ resource, node }) => t`${node} has the only current copy of ${resource}`,
+    ({ resource, node }) => t`the cluster relies only on the copy of ${resource} on ${node}`,
     ofInstance,
   ),
   'database-replica-connected': command<{ resource: string; node: string }>(

@@ -68,7 +68,7 @@ export const FENCING_PHRASES = {
   'yields-to-successor': (turn: PeerTurn) =>
     t`only the peer may run the services, so it gets ${describeDuration(turn.ms)} to fence this node first (${turn.basis})`,
   'yields-in-doubt': (turn: PeerTurn) =>
-    t`services were moving when contact was lost, so the peer gets ${describeDuration(turn.ms)} to fence this node first (${turn.basis})`,
+    t`services were moving or the fence devices were changing when contact was lost, so the peer gets ${describeDuration(turn.ms)} to fence this node first (${turn.basis})`,
   'own-network-failure': ({ failure }: With<'failure'>) => t`this node has a network failure (${failure})`,
   'own-unfitness': () => t`this node is unfit`,
   'yields-impaired': (turn: PeerTurn & { impairment: string | null }) =>

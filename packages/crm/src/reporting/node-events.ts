@@ -163,7 +163,7 @@ export const NODE_EVENTS = {
   'configuration-diverged': event<{ node: string; versions: Phrase; file: string }>(
     'divergence',
     ({ node, versions, file }) =>
-      t`${node} changed the configuration while separated from the other nodes (${renderPhrase(versions)}); its configuration is saved in ${file}`,
+      t`${node} made changes while separated from the other nodes (${renderPhrase(versions)}), which the cluster has not kept; its configuration is saved in ${file}`,
     ofNode,
   ),
   'reporting-copied': event<{ node: string }>(

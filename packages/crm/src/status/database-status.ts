@@ -1,6 +1,6 @@
 /** The status of replicated databases: the state of each copy, its problems, and the way out if none can be promoted. */
 
-import { type ReplicatedDatabase, replicatedDatabases } from '@nyx/config';
+import { databasePeer, type ReplicatedDatabase, replicatedDatabases } from '@nyx/config';
 import type { DatabaseCopyStatus, DatabaseStatus } from '@nyx/contract';
 import { inSteps, joinSentences, quoted, t } from '@nyx/foundation';
 import { copyFlaw, firstPrimary, keepsDatabaseRecords } from '../replicated/rules/database-copies.ts';
@@ -101,7 +101,9 @@ function copyWarning(
   }
   if (copy.state === 'catching-up')
     return inProgress(
-      t`the replica of ${resource} on ${node} is catching up, with a lag of ${(copy.lagMs ?? 0) / 1000} s`,
+      copy.lagMs
+        ? t`the replica of ${resource} on ${node} is catching up, with a lag of ${copy.lagMs / 1000} s`
+        : t`the replica of ${resource} on ${node} is catching up`,
     );
   if (copy.state !== 'broken') return null;
   const remedy = {
@@ -142,3 +144,12 @@ function choiceAdvice(state: ClusterState, database: ReplicatedDatabase, candida
     t`Writes that only the other node has will be lost. With the chosen primary as NODE, run: [[nyxctl database promote ${resource} NODE]]`,
   ]);
 }
+
+/** Names each database that a confirmation would promote again, although its absent peer may have taken over. */
+export const describeRepeatedPromotions = ({ state, configuration, self }: StatusInput, absent: readonly string[]) =>
+  (configuration ? replicatedDatabases(configuration) : []).flatMap((database) => {
+    const peer = databasePeer(database, self.name);
+    if (peer === null || !absent.includes(peer) || recordOf(state, database.primitive)?.primary.node !== self.name)
+      return [];
+    return t`${database.resource} will be promoted on ${self.name}, even if ${peer} has taken over meanwhile. If you can, start ${peer} instead.`;
+  });

@@ -28,6 +28,7 @@ import { witnessFor } from '../replicated/state/witness-terms.ts';
 import { hasCode, renderPhrase } from '../reporting/phrases.ts';
 import { isOrAre } from '../reporting/template.ts';
 import { warning } from '../reporting/warning.ts';
+import { describeRepeatedPromotions } from './database-status.ts';
 import { runningPeerAdvice } from './running-peers.ts';
 import type { DetailedWarning } from './verdict/problem.ts';
 import type { StatusInput } from './view-input.ts';
@@ -164,6 +165,10 @@ export function describeRecoveryRisk(input: StatusInput, absent: readonly NodeRe
     ...(hasPeerWon(input) ? [t`${names} has continued alone and is probably running the services.`] : []),
     t`${names} may have run the cluster without ${input.self.name}; any configuration changes made there will be overridden.`,
     ...(replicated.length > 0 ? [t`Data that ${listed(replicated)} stored only there can be lost for good.`] : []),
+    ...describeRepeatedPromotions(
+      input,
+      absent.map(({ name }) => name),
+    ),
     isSingle ? risk : t`If one of them is still running, ${twice}.`,
     ...(lacksWin(input) ? [t`Afterwards, keep ${names} off until the witness has recorded the recovery.`] : []),
   ].join(' ');

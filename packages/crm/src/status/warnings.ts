@@ -393,8 +393,8 @@ const divergenceWarnings = ({ state }: StatusInput): Warning[] =>
   state.divergences.map((entry) =>
     warning(
       'NYX_CLUSTER_DIVERGED',
-      t`${entry.node} changed the configuration while separated from the other nodes (${renderPhrase(entry.versions)}); its configuration is saved on ${entry.node}`,
-      t`Compare the saved and the current configuration. To use the saved one, run on ${entry.node}: [[${entry.node}# nyxctl config apply ${entry.file}]]. To keep the current one, run: [[nyxctl config show --output FILE && nyxctl config apply FILE]]`,
+      t`${entry.node} made changes while separated from the other nodes (${renderPhrase(entry.versions)}), which the cluster has not kept; its configuration is saved on ${entry.node}`,
+      t`Compare the saved and the current configuration. If they are equal, something else has changed, such as a user, a standby or the primary of a database. To use the saved one, run on ${entry.node}: [[${entry.node}# nyxctl config apply ${entry.file}]]. To keep the current one, run: [[nyxctl config show --output FILE && nyxctl config apply FILE]]`,
     ),
   );
 

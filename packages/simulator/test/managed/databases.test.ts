@@ -160,6 +160,20 @@ describe.skipIf(OTHER_BUILD)('a lost replica', () => {
   });
 });
 
+describe.skipIf(OTHER_BUILD)('a former primary', () => {
+  it('that boots alone says before a recover that it would be promoted again', () => {
+    const { scene, until } = started('postgresql');
+    scene.kill(FIRST);
+    until('stopped,primary');
+    scene.kill(SECOND);
+    scene.boot(FIRST);
+    scene.runFor(5000);
+    expect(scene.core(FIRST).recovery().risk).toContain(
+      'data will be promoted on node-1, even if node-2 has taken over',
+    );
+  });
+});
+
 describe.skipIf(OTHER_BUILD)('a replica', () => {
   it.each([
     ['is promoted after a recover if its manager has run', false, SECOND],
