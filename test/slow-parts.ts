@@ -20,6 +20,8 @@ export const MINUTES: Readonly<Record<string, number>> = {
   [inLab('systemd/hosts')]: 5,
   [inLab('operation/joining')]: 5,
   [inLab('systemd/patching')]: 4,
+  [inLab('systemd/standby')]: 4,
+  [inLab('recipes/web-application')]: 4,
   [inLab('packaging/package')]: 4,
   [inLab('witness/witness')]: 4,
   [inLab('failover/host-faults')]: 4,

@@ -138,6 +138,8 @@ export interface OperationRequest {
   readonly replica?: ReplicaContext;
   /** Set for a replicated database. It is called when a run begins, because a recurring monitor outlasts its request. */
   readonly database?: () => DatabaseContext | null;
+  /** Returns the page that a systemd unit must serve. It is called when a run begins, so a change needs no restart. */
+  readonly monitorUrl?: () => string | undefined;
   /** Set by the executor. A recurring monitor calls it while the resource is down for a restart or a package upgrade. */
   readonly onWait?: () => void;
 }
@@ -284,6 +286,39 @@ export interface AgentExecutor {
 
   /** Cancels the recurring operations and all running agents. The resources themselves keep running. */
   close(): Promise<void>;
+}
+
+/** A primitive with its parameters on this node. Those that are secrets are omitted. */
+export interface CheckedResource extends Pick<OperationRequest, 'agent' | 'parameters'> {
+  readonly id: string;
+  /** A resource that starts earlier may create its device or its interface. */
+  readonly mayBeProvided: boolean;
+}
+
+export interface CheckResult {
+  readonly result: 'passed' | 'failed' | 'not-checked';
+  /** Empty if the check has passed. */
+  readonly reason: string;
+}
+
+/**
+ * Looks at resources outside their operations. No call runs an agent, and each is killed as soon as any resource on this
+ * node starts, stops or changes its role. None rejects.
+ */
+export interface ResourceChecks {
+  /**
+   * Tests whether resources that do not run here could start, without creating a file. `absentPaths` have their content
+   * on other nodes. The result omits the agents without a check, and is `null` if an operation has interrupted it.
+   */
+  check(
+    resources: readonly CheckedResource[],
+    absentPaths: readonly string[],
+  ): Promise<Map<string, CheckResult> | null>;
+  /** Returns the job of each timer, with the error of its last run or `null`. A job that is running is omitted. */
+  jobsOf(timers: readonly CheckedResource[]): Promise<Map<string, { unit: string; error: string | null }>>;
+  /** Tests the configuration of a running resource. `not-checked` means that it has no way to reload. */
+  testReload(resource: CheckedResource): Promise<CheckResult>;
+  reload(resource: CheckedResource): Promise<CheckResult>;
 }
 
 /** A fence agent action. An agent that supports only `reboot` is sent `reboot` instead of `off`. */

@@ -44,6 +44,7 @@ import { rootRoutes } from './routes/root-routes.ts';
 import { secretRoutes } from './routes/secret-routes.ts';
 import { sessionRoutes } from './routes/session-routes.ts';
 import { simulationRoutes } from './routes/simulation-routes.ts';
+import { standbyRoutes } from './routes/standby-routes.ts';
 import { statusRoutes } from './routes/status-routes.ts';
 import { tokenRoutes } from './routes/token-routes.ts';
 import { trendRoutes } from './routes/trend-routes.ts';
@@ -140,6 +141,7 @@ const ROUTE_PLUGINS = [
   dataRecoveryRoutes,
   databaseRoutes,
   doctorRoutes,
+  standbyRoutes,
   reportRoutes,
   agentRoutes,
   testRoutes,

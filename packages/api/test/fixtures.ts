@@ -75,6 +75,7 @@ export const localApi = (
   createApi({
     service,
     doctor: service,
+    standby: service.standby,
     equipment,
     volumes: async () => volumes,
     createReport: async () => Readable.from(['archive']),
@@ -140,6 +141,7 @@ export function apiFixture(service = new ScriptedCluster()): ApiFixture {
         service,
         onProblems: (problems) => reports.push(problems),
         doctor: service,
+        standby: service.standby,
         equipment: scriptedEquipment(),
         volumes: async () => [],
         registry: noRegistry,

@@ -129,6 +129,8 @@ const GOOD: readonly (InjectOptions & { method: 'GET' | 'POST' | 'PUT' | 'DELETE
   },
   { method: 'GET', url: '/api/v1/recovery' },
   { method: 'POST', url: '/api/v1/doctor' },
+  { method: 'POST', url: '/api/v1/checks' },
+  { method: 'POST', url: '/api/v1/resources/res_ip/reload' },
   { method: 'POST', url: '/api/v1/audit', payload: { action: 'backup', result: 'ok' } },
   { method: 'GET', url: '/api/v1/audit?failed=true&since=2026-01-01T00:00:00Z' },
   { method: 'GET', url: '/api/v1/agents' },

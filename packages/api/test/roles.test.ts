@@ -36,6 +36,8 @@ const DOCUMENTED = [...page.matchAll(/^\| `([A-Z]+ \/[^`]*)` \| ([^|]*) \|/gm)]
     ['OPTIONS /healthz/:id/:role', 'public'],
     ['GET /caller', 'authenticated'],
     ['GET /api/v1/backup', 'root'],
+    ['GET /api/v1/files', 'root'],
+    ['POST /api/v1/files/push', 'root'],
   ]);
 
 const fixture = apiFixture();

@@ -30,6 +30,7 @@ import type {
   ServiceCheck,
   Simulation,
   SimulationRequest,
+  Standby,
   StatusView,
   WhatIfAnswer,
   WhyAnswer,
@@ -296,6 +297,20 @@ export class ScriptedCluster implements ClusterService, Doctor {
   async whatIf(assumptions: readonly string[]): Promise<WhatIfAnswer> {
     return whatIf(modelPredictor(smallModel()), assumptions);
   }
+
+  standby: Standby = {
+    check: async () => [{ resource: 'res_nginx', node: 'nyx-secondary', result: 'passed', reason: '' }],
+    reload: async (resource) => ({ reloaded: [{ resource, node: 'nyx-primary' }] }),
+    compareFiles: async () => ({
+      seenBy: 'nyx-primary',
+      paths: ['/etc/nginx'],
+      absentPaths: [],
+      differences: [],
+      missingNodes: [],
+      revision: '1',
+    }),
+    pushFiles: async () => ({ nodes: [], missingNodes: [] }),
+  };
 
   async examine(): Promise<Examination> {
     return this.examination;

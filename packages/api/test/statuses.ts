@@ -128,6 +128,7 @@ function assessed(
         cause: 'scheduler',
       })),
       uncertain: [],
+      unready: new Map(),
       successors: new Map(status.takeoverGaps && [[id, 'nyx-secondary']]),
     },
     warnings: [],

@@ -83,7 +83,12 @@ export const COMMANDS: readonly TableSection[] = [
       }),
       ...entriesOf(() => import('./commands/resource.ts'), {
         move: state('move', 'Move a resource or group to another node'),
+        resourceReload: action('resource reload', 'Test and reload nginx, Apache or a systemd unit'),
         cleanup: action('cleanup', 'Clear resource failures and fail counts'),
+      }),
+      ...entriesOf(() => import('./commands/files.ts'), {
+        filesDiff: query('files diff', 'Show how the listed files differ between the nodes'),
+        filesPush: state('files push', 'Copy the listed files from this host to the others'),
       }),
       ...entriesOf(() => import('./commands/entries.ts'), {
         ban: state('ban', 'Keep a resource off a node permanently'),

@@ -6,7 +6,7 @@ export { linkNames, withLinkAddresses } from './document/link-names.ts';
 export { localPartOf, setsRingPort } from './document/local-part.ts';
 export type { NeededSecret } from './document/needed-secrets.ts';
 export { neededSecrets } from './document/needed-secrets.ts';
-export { type NeededInterface, neededInterfaces } from './document/node-parameters.ts';
+export { type NeededInterface, neededInterfaces, parametersOnNode } from './document/node-parameters.ts';
 export type { Path } from './document/places.ts';
 export { nodesNamed } from './document/text-forms.ts';
 export { toDocument } from './document/to-document.ts';
@@ -54,6 +54,7 @@ export type {
   WrittenMeta,
 } from './model/cluster-configuration.ts';
 export { SCORE_INFINITY } from './model/cluster-configuration.ts';
+export { ancestorsOf, clusterPaths, isWithin, sharedPaths, unshareablePath } from './model/cluster-paths.ts';
 export { dataResources } from './model/data-resources.ts';
 export {
   DEFAULT_FAILURE_TIMEOUT_MS,
@@ -77,7 +78,6 @@ export {
   statementsIn,
   withKeyword,
 } from './model/drbd-conf.ts';
-export { drbdConstraintsToAdd, drbdConstraintsToWrite, untiedDrbdUsers } from './model/drbd-users.ts';
 export {
   conditionalSettings,
   managesSomething,
@@ -106,6 +106,7 @@ export { consoleUrlOf, isListenAddress, listenAddresses } from './model/listen-a
 export { forbidsMigration, mayMigrate } from './model/live-migration.ts';
 export { changedNodeIds, keepsLinks, type LocalPart, localDifferences, mayFollow } from './model/local-differences.ts';
 export { type LocalSettings, settingsOfNode } from './model/local-settings.ts';
+export { constraintsToAdd, constraintsToWrite, missingTies } from './model/missing-ties.ts';
 export { bansOn, isExcludedFrom, isNeverProbedOn, locationsOf } from './model/node-exclusion.ts';
 export { type Replacements, replacementsBetween } from './model/replacements.ts';
 export {

@@ -10,18 +10,19 @@ import { agentUses, checkAgents } from './checks/agents.ts';
 import { checkAlerts, checkClients } from './checks/alerts.ts';
 import type { CheckContext } from './checks/check-context.ts';
 import { checkConstraints } from './checks/constraints.ts';
-import { checkDrbdUsers } from './checks/drbd-users.ts';
 import { checkDeviceDefects, checkFencing, checkUnfencedData } from './checks/fencing.ts';
 import { checkFloatingAddresses } from './checks/floating-addresses.ts';
 import { checkHostFiles, secretUses } from './checks/host-files.ts';
 import { checkInlineSecrets, checkPlaceholders } from './checks/inline-secrets.ts';
 import { localNeeds } from './checks/local-node.ts';
 import { lookAlikesIn } from './checks/look-alikes.ts';
+import { checkTies } from './checks/missing-ties.ts';
 import { checkNodes } from './checks/nodes.ts';
 import { checkProbeDaemons } from './checks/probe-daemons.ts';
 import { checkRequirements } from './checks/requirements.ts';
 import { checkResources } from './checks/resources.ts';
 import { checkSharedAddresses } from './checks/shared-addresses.ts';
+import { checkMonitorUrls, checkSharedPaths } from './checks/standby-settings.ts';
 import { checkTimeZone } from './checks/time-zone.ts';
 import { checkRingTiming } from './checks/timing.ts';
 import { checkWitness } from './checks/witness.ts';
@@ -98,7 +99,7 @@ export function readNewConfiguration(
     checkPlaceholders,
     checkDeviceDefects,
     ...CHECKS,
-    checkDrbdUsers,
+    checkTies,
     checkFloatingAddresses,
     checkAddressUsers,
     checkProbeDaemons,
@@ -185,6 +186,8 @@ const CHECKS: readonly ((context: CheckContext) => void)[] = [
   checkClients,
   checkWitness,
   checkInlineSecrets,
+  checkMonitorUrls,
+  checkSharedPaths,
 ];
 
 function checkOnThisHost(context: CheckContext): void {

@@ -2,7 +2,7 @@
 
 import type { Agents } from '@nyx/agents';
 import type { RunningManager } from '@nyx/crm';
-import { Examiner, serveWitnessSetup } from '@nyx/doctor';
+import { Examiner, type ExaminerOptions, serveWitnessSetup } from '@nyx/doctor';
 import { thisHost } from '@nyx/doctor/this-host';
 import { type Log, t } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
@@ -17,17 +17,21 @@ export interface DoctorParts {
   readonly log: Log;
   readonly ring: RingClient;
   readonly manager: RunningManager;
-  readonly agents: Pick<Agents, 'catalogue' | 'fencing'>;
+  readonly agents: Pick<Agents, 'catalogue' | 'fencing' | 'checks'>;
 }
 
 /** Starts the doctor service, which from then on answers check requests from other nodes. */
-export async function startDoctor({ ring, manager, agents, options, local, log }: DoctorParts): Promise<Examiner> {
+export async function startDoctor(
+  { ring, manager, agents, options, local, log }: DoctorParts,
+  standby: Pick<ExaminerOptions, 'checkStandby' | 'compareFiles'>,
+): Promise<Examiner> {
   serveWitnessSetup(ring).catch((error: unknown) =>
     log.log('debug', 'this node stopped answering nyxctl witness add', { reason: String(error) }),
   );
   // Until the cluster is bootstrapped there is no committed configuration, so use the local file.
   const document = (): string => manager.configurationDocument().document || local.document;
   return Examiner.begin({
+    ...standby,
     ring,
     look: {
       host: thisHost(),

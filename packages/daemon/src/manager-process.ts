@@ -65,6 +65,7 @@ import { shareAddresses } from './network/share-addresses.ts';
 import { createReport } from './report/report-download.ts';
 import { ResourceLogs } from './resource-logs.ts';
 import { shareBackup } from './share-backup.ts';
+import { startStandby } from './standby.ts';
 import { MANAGER_EXIT_STATUS, MANAGER_SUPERVISION_NAME } from './supervision/manager-child.ts';
 
 /**
@@ -200,7 +201,8 @@ async function serveApi({
   secrets,
 }: ApiSources): Promise<StartedApi> {
   const { runDirectory, stateDirectory } = options;
-  const examiner = await startDoctor({ ring, manager, agents, options, local, log });
+  const { standby, forDoctor } = await startStandby({ ring, manager, agents, options, local, log });
+  const examiner = await startDoctor({ ring, manager, agents, options, local, log }, forDoctor);
   const configuration = () => manager.configuration() ?? local.configuration;
   const api = await startApi({
     service: manager,
@@ -208,6 +210,7 @@ async function serveApi({
     volumes: () => disks.volumes(),
     registry: registryOnDemand(join(runDirectory, 'ring.sock')),
     doctor: examiner,
+    standby,
     createReport: (hours) => createReport(join(runDirectory, 'ring.sock'), hours),
     shareAuditTrail: auditSurvey(ring, log),
     shareTokenUses: tokenSurvey(ring, log),

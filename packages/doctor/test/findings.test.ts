@@ -9,6 +9,7 @@ import { describe, expect, it, onTestFinished, test } from 'vitest';
 import type { HostFacts } from '../src/core/facts.ts';
 import type { Examined } from '../src/core/finding-kind.ts';
 import { FINDING_KINDS, judge } from '../src/core/findings.ts';
+import { failedJob } from '../src/core/standby-checks.ts';
 
 const DOCUMENT = `cluster: nyx
 nodes:
@@ -86,6 +87,8 @@ function healthy(id: 1 | 2): Changeable<HostFacts> {
 
 interface Cluster {
   events?: Examined['events'];
+  standbyChecks?: Examined['standbyChecks'];
+  fileProblems?: Examined['fileProblems'];
   placement?: Examined['placement'];
   alpha: Changeable<HostFacts>;
   beta: Changeable<HostFacts>;
@@ -126,6 +129,8 @@ function examined(change: (cluster: Cluster) => void): Examined {
     configuration: configurationOf(document),
     hosts: answered,
     placement: cluster.placement,
+    standbyChecks: cluster.standbyChecks,
+    fileProblems: cluster.fileProblems,
     silent,
     lastFailoverTest,
     unmeasuredDevices,
@@ -201,6 +206,24 @@ const withStopOf =
 
 /** For each kind of finding, a change that causes that finding and no other. */
 const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
+  'standby-broken': (cluster) => {
+    cluster.standbyChecks = [
+      { resource: 'web', node: 'beta', result: 'failed', reason: 'the user web does not exist' },
+    ];
+  },
+  'standby-unchecked': (cluster) => {
+    cluster.standbyChecks = [
+      { resource: 'web', node: 'beta', result: 'not-checked', reason: 'the check has timed out' },
+    ];
+  },
+  'files-differ': (cluster) => {
+    const message = t`${'/etc/nginx/a'} exists on ${'alpha'} (modified ${'2026-11-21 12:00:00 UTC'}), but not on ${'beta'}`;
+    const remedy = t`Run \`nyxctl files push\` on the host that has the right files. To compare them first, run: [[nyxctl files diff]]`;
+    cluster.fileProblems = [{ code: 'NYX_HOST_FILES_DIFFER', message, remedy, nodes: ['alpha', 'beta'] }];
+  },
+  'job-failed': (cluster) => {
+    cluster.warnings = [failedJob('report', 'alpha', 'report.service', 'exit status 1')];
+  },
   'witness-fails': withWitness({
     error: { message: 'the witness accepted a write with a stale version', remedy: 'Use another store.' },
   }),

@@ -1,11 +1,11 @@
 /** Finds the settings of resources that the import keeps, although they can prevent a failover or cause an outage. */
 import {
   type ClusterConfiguration,
-  drbdConstraintsToAdd,
-  drbdConstraintsToWrite,
+  constraintsToAdd,
+  constraintsToWrite,
+  missingTies,
   type PlacedPrimitive,
   placedPrimitives,
-  untiedDrbdUsers,
 } from '@nyx/config';
 import { listedInFull, marked } from '@nyx/foundation';
 import { type ClusterModel, isLeftByMove } from '@nyx/scheduler';
@@ -96,18 +96,18 @@ export const resourceRisks = (
   configuration: ClusterConfiguration,
   isBeside: boolean,
 ): readonly Risk[] => [
-  ...drbdUserRisks(configuration, isBeside),
+  ...tieRisks(configuration, isBeside),
   ...unmonitoredResources(configuration, isBeside),
   ...leftoverMoves(model, isBeside),
   ...unmonitoredPromotions(configuration),
   ...RECIPE_WARNINGS.flatMap((warning) => recipeRisks(configuration, warning)),
 ];
 
-const drbdUserRisks = (configuration: ClusterConfiguration, isBeside: boolean): readonly Risk[] =>
-  untiedDrbdUsers(configuration).map((user) => ({
-    kind: 'drbd-constraints',
-    message: `${user.problem}.`,
-    remedy: isBeside ? `Wait for the handover. ${drbdConstraintsToAdd(user)}` : drbdConstraintsToWrite(user),
+const tieRisks = (configuration: ClusterConfiguration, isBeside: boolean): readonly Risk[] =>
+  missingTies(configuration).map((tie) => ({
+    kind: tie.code === 'NYX_CONFIG_DRBD_CONSTRAINTS' ? 'drbd-constraints' : 'missing-constraint',
+    message: `${tie.problem}.`,
+    remedy: isBeside ? `Wait for the handover. ${constraintsToAdd(tie)}` : constraintsToWrite(tie),
   }));
 
 function leftoverMoves({ constraints }: ClusterModel, isBeside: boolean): readonly Risk[] {

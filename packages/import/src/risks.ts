@@ -27,6 +27,7 @@ export interface Risk {
     | 'loopback-link'
     | 'dead-link'
     | 'drbd-constraints'
+    | 'missing-constraint'
     | 'drbd-policy'
     | 'drbd-unsupported'
     | 'leftover-move'

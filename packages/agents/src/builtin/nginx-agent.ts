@@ -8,10 +8,11 @@
 import { basename, dirname, isAbsolute, join, matchesGlob, resolve } from 'node:path';
 import { errorMessage } from '@nyx/foundation';
 import { requestFor, statusOf } from '@nyx/foundation/http';
+import { directivesIn } from '../core/nginx-needs.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { canonicalPath, listDirectory, readProcessStrings, readSmallFile } from '../host/host-files.ts';
 import { readKernelFile, readKernelLink } from '../host/kernel-files.ts';
-import { processIds, sendSignal } from '../host/process-identity.ts';
+import { isProgram, processIds, sendSignal } from '../host/process-identity.ts';
 import {
   type BuiltinAgent,
   type BuiltinAnswer,
@@ -39,13 +40,9 @@ const WILDCARD = /[*?[]/;
 const isCostly = (pattern: string): boolean =>
   pattern.length > 255 || pattern.includes('(') || pattern.split('*').length > 3;
 
-/** Returns the argument of each single-argument use of `directive`. Runs in linear time on any input. */
+/** Returns the argument of each single-argument use of `directive`. */
 const argumentsOf = (directive: string, configuration: string): readonly string[] =>
-  configuration
-    .replaceAll(/#.*/g, '')
-    .split(/[;{}]/)
-    .map((statement) => statement.trim().split(/\s+/, 3))
-    .flatMap(([name, value, more]) => (name === directive && value && !more ? value.replaceAll(/["']/g, '') : []));
+  directivesIn(configuration).flatMap(([name, value, more]) => (name === directive && value && !more ? value : []));
 
 /** Returns the pid file set in the text of one nginx configuration file, or `null`. */
 export function pidFileIn(configuration: string): string | null {
@@ -88,10 +85,7 @@ async function pidFileOf(file: string): Promise<string | null> {
   return PID_FILE;
 }
 
-function isNginx(pid: number): boolean {
-  const [, name, state] = /^\d+ \((.*)\) (\S)/s.exec(readKernelFile(`/proc/${pid}/stat`)) ?? [];
-  return name === 'nginx' && state !== 'Z' && state !== 'X';
-}
+const isNginx = (pid: number): boolean => isProgram(pid, 'nginx');
 
 const isOwnedBy = (pid: number, uid: number | undefined): boolean =>
   readKernelFile(`/proc/${pid}/status`).includes(`\nUid:\t${uid}\t`);

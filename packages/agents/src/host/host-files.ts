@@ -80,6 +80,9 @@ export const fileStatus = (path: string, run = fileCall): Promise<Stats | null> 
 export const canonicalPath = (path: string, run = fileCall): Promise<string | null> =>
   run(path, (each) => realpath(each));
 
+/** Returns the target of a symbolic link, or `null` if the path is none. */
+export const linkTarget = (path: string, run: FileCall): Promise<string | null> => run(path, (each) => readlink(each));
+
 /** Returns at most `countMax` names from the directory, or `null` if it cannot be read. */
 export const listDirectory = (path: string, countMax: number, run = fileCall): Promise<string[] | null> =>
   run(path, async () => {

@@ -31,6 +31,12 @@ function statFields(pid: number | 'self'): string[] | null {
 /** Returns the pids of all processes. */
 export const processIds = (): readonly number[] => listKernelDirectory('/proc').map(Number).filter(Number.isInteger);
 
+/** True if the process has this command name, and has not exited. */
+export function isProgram(pid: number, program: string): boolean {
+  const [, name, state] = /^\d+ \((.*)\) (\S)/s.exec(readKernelFile(`/proc/${pid}/stat`)) ?? [];
+  return name === program && state !== 'Z' && state !== 'X';
+}
+
 /** Returns all processes that have not exited. */
 export const livingProcesses = (): readonly ProcessIdentity[] =>
   processIds()

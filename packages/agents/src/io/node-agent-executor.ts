@@ -57,6 +57,8 @@ export interface AgentExecutorParts {
   readonly inherited: ResourceAgentClass;
   readonly records: OperationRecords;
   readonly testLaunch: AgentExecutor['testLaunch'];
+  /** Called before an operation that changes a resource is queued. */
+  readonly onChangeDue?: () => void;
   readonly deathWatch: DeathWatch;
   readonly wallClock: WallClock;
   readonly log: AgentLog;
@@ -120,8 +122,10 @@ export class NodeAgentExecutor implements AgentExecutor {
       const outcome = withoutRun(this.#isClosed ? 'not-launched' : 'error', refusal);
       return Promise.resolve(operationResult(request, outcome));
     }
-    if (CHANGING_ACTIONS.has(request.action)) this.#endRecurringOf(request.resource);
-    else this.#parts.deathWatch.prepare(request);
+    if (CHANGING_ACTIONS.has(request.action)) {
+      this.#parts.onChangeDue?.();
+      this.#endRecurringOf(request.resource);
+    } else this.#parts.deathWatch.prepare(request);
     return new Promise((settle) => {
       this.#singles.set(request.operationId, { request, settle });
       this.#lane(request.resource).queue.add(request.operationId);

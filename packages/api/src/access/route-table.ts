@@ -67,6 +67,8 @@ export const ROUTE_TABLE: Readonly<Record<string, Access>> = {
   'POST /api/v1/resources/:id/start': 'operator',
   'POST /api/v1/resources/:id/stop': 'operator',
   'POST /api/v1/resources/:id/restart': 'operator',
+  'POST /api/v1/resources/:id/reload': 'operator',
+  'POST /api/v1/checks': 'operator',
   'POST /api/v1/resources/:id/cleanup': 'operator',
   'POST /api/v1/acknowledgments/:id': 'operator',
   'DELETE /api/v1/acknowledgments/:id': 'operator',
@@ -128,6 +130,9 @@ export const ROUTE_TABLE: Readonly<Record<string, Access>> = {
 
   // The response has the password hashes, and the secrets and keys of all hosts.
   'GET /api/v1/backup': 'root',
+  // These read and replace any file that an administrator lists, such as a private key.
+  'GET /api/v1/files': 'root',
+  'POST /api/v1/files/push': 'root',
 };
 
 /** `pattern` is the path as it was registered, such as `/api/v1/nodes/:name/fence`. It must be in the table. */

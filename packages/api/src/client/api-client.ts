@@ -16,6 +16,7 @@ import type {
   EventFilter,
   Examination,
   ExpectedVotesReport,
+  FileComparison,
   HostStep,
   HostStepResults,
   Incident,
@@ -28,8 +29,10 @@ import type {
   LocalAction,
   NodeFiles,
   NodeStatus,
+  PushedFiles,
   Recovery,
   Registry,
+  ReloadedResources,
   ResourceDetails,
   ResourceLogListing,
   ResourceLogQuery,
@@ -41,6 +44,7 @@ import type {
   SecretSummary,
   Simulation,
   SimulationRequest,
+  StandbyCheck,
   StatusView,
   TestReport,
   User,
@@ -133,6 +137,12 @@ export interface ApiClient {
   recovery(): Promise<Recovery>;
   /** Runs the `nyxctl doctor` checks on every host of the cluster. */
   examine(): Promise<Examination>;
+  /** Makes each node check the resources that it would take over. */
+  checkStandby(): Promise<StandbyCheck[]>;
+  reloadResource(resource: string): Promise<ReloadedResources>;
+  /** These two work only on the local socket. */
+  compareFiles(): Promise<FileComparison>;
+  pushFiles(paths: readonly string[], revision: string): Promise<PushedFiles>;
   /** Returns the agents installed on the node that serves the request. */
   agents(): Promise<InstalledAgents>;
   manualOf(agent: string): Promise<AgentManual>;
@@ -443,12 +453,15 @@ const registryCalls = ({ request, stream }: Senders): Registry => ({
   },
 });
 
-/** The OpenAPI document omits this route, because only root's socket has it. */
-const BACKUP: ApiRequest<Awaited<ReturnType<ApiClient['backupParts']>>> = {
-  method: 'GET',
-  target: '/api/v1/backup',
-  body: undefined,
-};
+/** The OpenAPI document omits the routes that only root's socket has. */
+const ofRoot = <Answer>(path: string, body?: object): ApiRequest<Answer> => ({
+  method: body ? 'POST' : 'GET',
+  target: `/api/v1/${path}`,
+  body,
+});
+
+/** A reload or a push takes two steps on every node, and a unit may need 90 s for its reload. */
+const STANDBY_TIMEOUT_MS = 300_000;
 
 /** The calls for the ring, and for data that each node keeps outside the replicated state. */
 const nodeDataCalls = ({ request }: Senders) =>
@@ -463,7 +476,11 @@ const nodeDataCalls = ({ request }: Senders) =>
     },
     resourceLog: (id, query) => request(to('GET resources/{id}/logs', { path: { id }, query }), SURVEY_TIMEOUT_MS),
     drbdLayouts: async () => (await request(to('GET drbd/layouts'), SURVEY_TIMEOUT_MS)).nodes,
-    backupParts: () => request(BACKUP, SURVEY_TIMEOUT_MS),
+    backupParts: () => request(ofRoot('backup'), SURVEY_TIMEOUT_MS),
+    checkStandby: async () => (await request(to('POST checks'), SURVEY_TIMEOUT_MS)).checks,
+    reloadResource: (id) => request(to('POST resources/{id}/reload', { path: { id } }), STANDBY_TIMEOUT_MS),
+    compareFiles: () => request(ofRoot('files'), STANDBY_TIMEOUT_MS),
+    pushFiles: (paths, revision) => request(ofRoot('files/push', { paths, revision }), STANDBY_TIMEOUT_MS),
   }) satisfies Partial<ApiClient>;
 
 /**

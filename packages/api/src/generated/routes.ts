@@ -19,6 +19,8 @@ export interface Routes {
   'POST databases/{id}/promote': { path: { id: string }; query?: { wait?: "settled" | undefined; timeout?: string | undefined; reason?: string | undefined }; body: { node: string; acceptDataLoss?: boolean | undefined }; answer: CommandAnswer };
   'POST databases/{id}/rebuild': { path: { id: string }; query?: { wait?: "settled" | undefined; timeout?: string | undefined; reason?: string | undefined }; body: { node: string }; answer: CommandAnswer };
   'POST doctor': { answer: Examination };
+  'POST checks': { answer: { checks: Array<{ resource: string; node: string; result: "passed" | "failed" | "not-checked"; reason: string }> } };
+  'POST resources/{id}/reload': { path: { id: string }; answer: { reloaded: Array<{ resource: string; node: string }> } };
   'POST report': { body?: { hours?: number | undefined } | null; answer: unknown };
   'GET agents': { answer: InstalledAgents };
   'GET agents/{id}': { path: { id: string }; answer: AgentManual };

@@ -65,6 +65,8 @@ const STATUS_OF_CODE: Partial<Record<NyxErrorCode, number>> = {
   NYX_API_STORED_FILE_INVALID: 500,
   NYX_HOST_CONFIGURATION_UNUSABLE: 422,
   NYX_HOST_SECRET_NOT_STORED: 507,
+  NYX_HOST_FILES_REFUSED: 409,
+  NYX_HOST_RESOURCE_NOT_RELOADED: 409,
 };
 
 /** The ring errors that mean the ring is unavailable. All other ring errors mean that it rejected the request. */

@@ -36,7 +36,10 @@ import { RemoteAccess, type RemoteAccessOptions } from './remote-access.ts';
 
 export interface StartApiOptions
   extends RemoteAccessOptions,
-    Pick<RouteOptions, 'askResourceLogs' | 'askDrbdLayouts' | 'askHosts' | 'collectBackup' | 'createReport'> {
+    Pick<
+      RouteOptions,
+      'askResourceLogs' | 'askDrbdLayouts' | 'askHosts' | 'collectBackup' | 'createReport' | 'standby'
+    > {
   readonly service: ClusterService;
   /** Offers this node's audit records to its peers, and returns the function that asks for theirs. */
   readonly shareAuditTrail?: (read: AuditTrail['read']) => Promise<RouteOptions['askAuditTrails']>;

@@ -16,6 +16,7 @@ import type {
   ReplicatedVolume,
   ResourceLogPart,
   ResourceLogQuestion,
+  Standby,
 } from '@nyx/contract';
 import type { MonotonicClock } from '@nyx/foundation';
 import type { Invitations } from '../access/invitations.ts';
@@ -47,6 +48,7 @@ export interface RouteOptions {
   /** Returns the archive of a support bundle for the last `hours`. Rejects with `NYX_API_REPORT_FAILED`. */
   readonly createReport?: (hours: number) => Promise<Readable>;
   readonly doctor: Doctor;
+  readonly standby?: Standby;
   readonly equipment: Equipment;
   /** Returns the current history, including the outages that the event log has already discarded. */
   readonly history: () => ClusterHistory;

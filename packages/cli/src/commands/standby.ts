@@ -1,6 +1,8 @@
 import { UsageError } from '../arguments/usage-error.ts';
 import { CHANGE_OPTIONS, runChange, STOP_SERVICES } from '../changes/change.ts';
+import { confirmDestination } from '../changes/standby-check.ts';
 import type { Command, GivenOptions } from '../command.ts';
+import { EXIT } from '../exit-code.ts';
 
 /** Returns the nodes named on the command line, or `'all'` for `--all`. */
 function namedNodes(words: string, given: readonly string[], options: GivenOptions): readonly string[] | 'all' {
@@ -29,6 +31,14 @@ export const standby: Command = {
   async run(context, given, options) {
     const nodes = namedNodes('standby', given, options);
     const stopServices = options.has('yes');
+    const isLeft = (node: string): boolean => nodes === 'all' || nodes.includes(node);
+    const mayLeave = await confirmDestination(
+      context,
+      options,
+      ({ resource, node }, { resources }) =>
+        !isLeft(node) && resources.some(({ id, activeOn }) => id === resource && activeOn.some(isLeft)),
+    );
+    if (!mayLeave) return EXIT.refused;
     return runChange(context, options, {
       ask: (wait) => context.api().standby(nodes, stopServices, wait),
       next: nodes === 'all' ? 'unstandby --all' : `unstandby ${nodes.join(' ')}`,

@@ -10,7 +10,7 @@ export type PartialClone = Extract<PartialResource, { readonly clone?: unknown }
 /** The keys of a primitive that are the same at the top level, in a group and in a clone. */
 export type PartialPrimitive = Pick<
   Extract<PartialResource, { readonly agent?: unknown }>,
-  'agent' | 'parameters' | 'parameters-on' | 'operations' | 'target-role'
+  'agent' | 'parameters' | 'parameters-on' | 'operations' | 'target-role' | 'monitor-url' | 'files'
 >;
 
 /** A primitive with its path and the clone that contains it, if any. */

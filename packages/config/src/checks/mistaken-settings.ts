@@ -17,6 +17,7 @@ const unchanged = (keys: readonly string[]): Names => Object.fromEntries(keys.ma
 /** The key that `nyxctl` takes for each name. `CLONE` stands for `clone` or `promotable`. */
 const RESOURCE_SETTINGS: Names = {
   ...unchanged([...Object.keys(meta).filter((key) => key !== 'when'), 'operations', 'utilization', 'clients']),
+  ...unchanged(['files', 'monitor-url']),
   'resource-stickiness': 'stickiness',
   'allow-migrate': 'live-migration',
   'on-fail': 'operations.monitor.on-fail',

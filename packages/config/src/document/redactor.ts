@@ -33,7 +33,7 @@ const URL_PATH = /(https?:\/\/[^\s/?"'\\]+[/?])[^\s"'\\]+/g;
 export function isFreeText(path: Path): boolean {
   const keys = path.filter((step) => typeof step === 'string');
   return (
-    ['webhook', 'recipients', 'url', 'clients'].includes(keys.at(-1) ?? '') ||
+    ['webhook', 'recipients', 'url', 'clients', 'monitor-url'].includes(keys.at(-1) ?? '') ||
     (keys[0] === 'alerts' && keys[2] === 'proxy' && keys.length === 3) ||
     ['parameters', 'attributes'].includes(keys.at(-2) ?? '') ||
     keys.at(-3) === 'parameters-on'

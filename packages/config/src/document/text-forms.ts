@@ -42,6 +42,7 @@ export const formWords = (): Readonly<Record<TextForm, string>> => ({
   network: t`an IP address or a network, such as \`10.0.0.5\` or \`10.0.0.0/24\``,
   'multicast-group': t`an IPv4 multicast address, or an IPv6 one with more than link-local scope`,
   path: t`an absolute file path`,
+  tree: t`an absolute file path`,
   'service-address': serviceAddressWords(),
   agent: t`\`ocf:PROVIDER:TYPE\`, such as \`ocf:heartbeat:IPaddr2\`; \`systemd:UNIT\`, \`lsb:SCRIPT\` or \`service:NAME\``,
   'fence-agent': t`the name of a fence agent, such as \`fence_ipmilan\``,
@@ -71,6 +72,8 @@ export function formProblem(text: string, rule: SchemaRule, name: string): Docum
       return SECRET_NAME.test(text) ? null : nameProblem(text, rule.form, name);
     case 'fence-agent':
       return FENCE_AGENT.test(text) ? null : fenceAgentProblem(text, name);
+    case 'tree':
+      return PATH.test(text.replace(/\/$/, '')) ? null : pathProblem(text, name);
     case 'path':
       return PATH.test(text) ? null : pathProblem(text, name);
     case 'service-address':

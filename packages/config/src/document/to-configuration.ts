@@ -149,9 +149,12 @@ export function fencing(value: NonNullable<DocumentValue['fencing']>): FencingCo
 }
 
 function toResource(id: string, value: ResourceValue): ResourceConfiguration {
-  if ('clone' in value || 'promotable' in value) return clone(id, value);
-  return 'group' in value ? group(id, value.group, meta(value)) : primitive(id, value);
+  if ('clone' in value || 'promotable' in value) return { ...clone(id, value), ...files(value) };
+  return 'group' in value ? { ...group(id, value.group, meta(value)), ...files(value) } : primitive(id, value);
 }
+
+const files = ({ files: paths }: Pick<PrimitiveValue, 'files'>) =>
+  paths === undefined ? {} : { files: [paths].flat() };
 
 const group = (id: string, members: GroupValue, written: WrittenMeta): ResourceGroup => ({
   kind: 'group',
@@ -201,6 +204,8 @@ const primitive = (id: string, value: PrimitiveValue): PrimitiveConfiguration =>
   parametersOn: value['parameters-on'] ?? {},
   utilization: value.utilization ?? {},
   operations: operations(value.operations ?? {}),
+  ...(value['monitor-url'] !== undefined && { monitorUrl: value['monitor-url'] }),
+  ...files(value),
   meta: meta(value),
 });
 

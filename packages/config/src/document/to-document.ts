@@ -173,7 +173,7 @@ function clientsEntry({ clients }: ClusterConfiguration, id: string): DocumentMa
 
 function resourceEntry(resource: ResourceConfiguration): DocumentMapping {
   if (resource.kind === 'primitive') return primitiveEntry(resource);
-  const meta = metaEntries(resource.meta);
+  const meta = { ...metaEntries(resource.meta), ...(resource.files && { files: resource.files }) };
   if (resource.kind === 'group') return { ...meta, group: members(resource.members) };
   const { copied, promotion } = resource;
   return {
@@ -210,6 +210,8 @@ const primitiveEntry = (primitive: PrimitiveConfiguration): DocumentMapping =>
     'parameters-on': filled(primitive.parametersOn as DocumentMapping),
     utilization: filled(primitive.utilization),
     operations: filled(operationEntries(primitive.operations)),
+    'monitor-url': primitive.monitorUrl ?? null,
+    files: primitive.files ?? null,
     ...metaEntries(primitive.meta),
   });
 

@@ -15,6 +15,7 @@ const SENSITIVE_KEYS: readonly string[] = [
   'proxy',
   'recipients',
   'clients',
+  'monitor-url',
 ];
 
 const isSetting = (noun: Noun, key: string): boolean =>

@@ -37,6 +37,7 @@ const UNKNOWN = {
 export const ABOUT_AGENT: readonly string[] = [
   'agent',
   'template',
+  'monitor-url',
   'parameters',
   'parameters-on',
   'utilization',

@@ -183,7 +183,12 @@ export interface WrittenMeta extends Partial<ResourceMeta> {
   readonly when?: readonly SettingsWhile[];
 }
 
-export interface PrimitiveConfiguration {
+interface WithFiles {
+  /** The absolute paths that must be equal on all nodes. Never an empty list. */
+  readonly files?: readonly string[];
+}
+
+export interface PrimitiveConfiguration extends WithFiles {
   readonly kind: 'primitive';
   readonly id: ResourceId;
   /** The resource agent, such as `ocf:heartbeat:IPaddr2`. */
@@ -194,11 +199,13 @@ export interface PrimitiveConfiguration {
   /** How much of a node's capacity the resource uses, by name. */
   readonly utilization: Readonly<Record<string, number>>;
   readonly operations: ResourceOperations;
+  /** The page that the monitor of a systemd unit requests. */
+  readonly monitorUrl?: string;
   readonly meta: WrittenMeta;
 }
 
 /** A non-empty group. Its members run on one node, start in order and stop in reverse order. */
-export interface ResourceGroup {
+export interface ResourceGroup extends WithFiles {
   readonly kind: 'group';
   readonly id: ResourceId;
   readonly members: readonly PrimitiveConfiguration[];
@@ -218,7 +225,7 @@ export interface PromotionSettings {
  * A clone: a primitive or group that runs as several instances. `copied` is the wrapped primitive or group. It has the
  * same ID as the clone and no meta attributes of its own, although group members can have some.
  */
-export interface CloneConfiguration {
+export interface CloneConfiguration extends WithFiles {
   readonly kind: 'clone';
   readonly id: ResourceId;
   readonly copied: PrimitiveConfiguration | ResourceGroup;

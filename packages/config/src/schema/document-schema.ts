@@ -154,12 +154,25 @@ const settings = {
   operations: Type.Optional(
     Mapping(Operations.properties, { description: 'Timeouts, monitors and failure handling.' }),
   ),
+  'monitor-url': Type.Optional(
+    Type.String({
+      description: 'For a systemd unit, a URL on loopback that its monitor requests. Any HTTP response is a success.',
+      nyx: { form: 'verbatim', since: 2 },
+    }),
+  ),
 };
+const SharedPath = Text('tree', 'A file, or a directory with all that is in it.');
+const files = Type.Optional(
+  Type.Union([SharedPath, Type.Array(SharedPath, { minItems: 1 })], {
+    description: 'The paths that must be equal on all nodes. Nyx compares them, and `nyxctl files push` copies them.',
+    nyx: { since: 2 },
+  }),
+);
 const agent = {
   agent: Text('agent', 'The resource agent: ocf:PROVIDER:TYPE, systemd:UNIT, lsb:SCRIPT or service:NAME.'),
   ...settings,
 };
-const primitive = { ...agent, ...meta };
+const primitive = { ...agent, ...meta, files };
 
 /**
  * The schema of a resource that uses a template. It serves only error messages and editors, because `document/templates.ts`
@@ -212,10 +225,13 @@ const Primitive = <Properties extends Record<string, TSchema>>(properties: Prope
 
 const Members = Entries(
   'identifier',
-  Type.Union([Primitive(primitive), fromTemplate({ ...settings, ...meta })]),
+  Type.Union([Primitive(primitive), fromTemplate({ ...settings, ...meta, files })]),
   'The members run on one node, start in this order and stop in reverse order.',
 );
-const Group = Mapping({ group: Members, ...meta, clients }, { description: 'A group.', nyx: { chosenBy: 'group' } });
+const Group = Mapping(
+  { group: Members, ...meta, files, clients },
+  { description: 'A group.', nyx: { chosenBy: 'group' } },
+);
 
 /** Builds a `keysInstead` table: the hint to show when an operator writes one of these unsupported keys. */
 const insteadOf = (keys: readonly string[], advice: (key: string) => string): Readonly<Record<string, () => string>> =>
@@ -230,7 +246,7 @@ const copied = {
         nyx: {
           chosenBy: 'agent',
           keysInstead: insteadOf(
-            Object.keys({ ...meta, clients }),
+            Object.keys({ ...meta, files, clients }),
             (key) => t`Write \`${key}\` at the same level as \`primitive\`.`,
           ),
         },
@@ -266,6 +282,7 @@ const Clone = Mapping(
     clone: Mapping(cloneSettings, { description: 'The number of instances and other clone options.' }),
     ...copied,
     ...meta,
+    files,
     clients,
   },
   {
@@ -289,6 +306,7 @@ const Promotable = Mapping(
     ),
     ...copied,
     ...meta,
+    files,
     clients,
   },
   {
@@ -305,7 +323,7 @@ const notYet = (chosenBy: string, notYet: () => string) =>
 
 const Resource = Type.Union([
   Primitive({ ...primitive, clients }),
-  fromTemplate({ ...settings, ...meta, clients }),
+  fromTemplate({ ...settings, ...meta, files, clients }),
   Group,
   Clone,
   Promotable,

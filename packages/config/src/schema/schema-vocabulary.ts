@@ -30,6 +30,8 @@ export type TextForm =
   | 'network'
   | 'multicast-group'
   | 'path'
+  /** The path of a file or a directory, which may end with a slash. */
+  | 'tree'
   | 'service-address'
   | 'agent'
   | 'fence-agent'

@@ -5,7 +5,7 @@
 
 import { join } from 'node:path';
 import type { DatabasePort } from '@nyx/agents/contract';
-import type { ClusterConfiguration, KnownAgents } from '@nyx/config';
+import { type ClusterConfiguration, type KnownAgents, primitiveOf } from '@nyx/config';
 import type {
   ClusterCommand,
   ClusterService,
@@ -226,7 +226,12 @@ class Manager implements RunningManager {
     const heardMsAgo = (name: string): Promise<number | null> => this.#session.heardMsAgo(name);
     const replicaOf = (resource: string) => this.#promotionClaims.replicaOf(resource);
     const databaseOf = (resource: string) => this.#core.databaseContext(resource);
-    this.#agents = new AgentRunner({ ...options, heardMsAgo, replicaOf, databaseOf }, identity, feed, options.log);
+    const monitorUrlOf = (resource: string) => {
+      const { configuration } = this.#core;
+      return configuration ? primitiveOf(configuration, resource)?.primitive.monitorUrl : undefined;
+    };
+    const ports = { ...options, heardMsAgo, replicaOf, databaseOf, monitorUrlOf };
+    this.#agents = new AgentRunner(ports, identity, feed, options.log);
     this.#witness = new WitnessRunner(options, feed);
     const submit = this.submit.bind(this);
     this.#promotionClaims = new PromotionClaims({ ...options, self: identity.name, core: this.#core, submit });

@@ -24,6 +24,7 @@ export interface ResourceAgentPorts {
   readonly replicaOf?: (resource: string) => ReplicaContext | null;
   /** Returns `null` unless the resource is a replicated database. */
   readonly databaseOf?: (resource: string) => DatabaseContext | null;
+  readonly monitorUrlOf?: (resource: string) => string | undefined;
 }
 
 const STATUSES: readonly string[] = ['done', 'timed-out', 'cancelled', 'not-installed', 'not-launched', 'error'];
@@ -177,7 +178,7 @@ export class ResourceAgentRunner {
 
   async #requestOf(operation: OperationInFlight): Promise<OperationRequest> {
     const secrets = await resolveSecrets(this.#ports, operation.secrets);
-    const { databaseOf } = this.#ports;
+    const { databaseOf, monitorUrlOf } = this.#ports;
     const replica = ['notify', 'promote'].includes(operation.kind) && this.#ports.replicaOf?.(operation.resource);
     return {
       operationId: operation.operationId,
@@ -197,6 +198,7 @@ export class ResourceAgentRunner {
       ...notifyOf(operation),
       ...(replica && { replica }),
       ...(databaseOf?.(operation.resource) && { database: () => databaseOf(operation.resource) }),
+      ...(operation.agent.startsWith('systemd:') && { monitorUrl: () => monitorUrlOf?.(operation.resource) }),
       ...(this.#isObserving && { isObserved: true }),
     };
   }

@@ -1,6 +1,6 @@
 /** Determines which node would take over each running resource, for the status. */
 
-import { primitiveOf, topLevelOf, withoutNumber } from '@nyx/config';
+import { primitiveOf, serviceLayout, topLevelOf, withoutNumber } from '@nyx/config';
 import type { NyxErrorCode } from '@nyx/foundation';
 import { handlerObstacle, volumesNeedingPacemaker } from '../health/pacemaker-handlers.ts';
 import { fencingObstacle, isRuledOutWhenReady } from '../health/readiness.ts';
@@ -19,6 +19,8 @@ export interface TakeoverOutlook {
   readonly gaps: readonly RecordedGap[];
   /** The top-level resources whose takeover depends on a promotion score that an agent has yet to set. */
   readonly uncertain: readonly string[];
+  /** The node that would take over but has failed a check, by top-level resource. */
+  readonly unready: ReadonlyMap<string, string>;
   /** The node that would take over, by top-level resource. */
   readonly successors: ReadonlyMap<string, string>;
 }
@@ -29,6 +31,18 @@ const hasWatchdogFailed = ({ state }: ConfiguredState, name: string): boolean =>
     ({ node, problems }) =>
       node === name && problems.some(({ code }) => code === ('NYX_RING_WATCHDOG_FAILED' satisfies NyxErrorCode)),
   );
+
+/** Returns `SERVICE NODE` for each service with a part that has failed its check on that node. */
+function failedChecks({ state, configuration }: ConfiguredState): ReadonlySet<string> {
+  const { usersOf } = serviceLayout(configuration);
+  const pairs = reportingOf(state).nodeProblems.flatMap(({ node, problems }) =>
+    problems.flatMap(({ code, subject }) => {
+      const placed = code === ('NYX_HOST_CHECK_FAILED' satisfies NyxErrorCode) && primitiveOf(configuration, subject);
+      return placed ? (usersOf.get(topLevelOf(placed)) ?? []).map((service) => `${service} ${node}`) : [];
+    }),
+  );
+  return new Set(pairs);
+}
 
 /**
  * Returns the DC's last result, corrected by the checks that need no scheduler run, because that result is a second or
@@ -93,5 +107,13 @@ export function currentTakeovers(
       else successors.set(id, to);
     }
   }
-  return { gaps, uncertain, successors };
+  return { gaps, uncertain, ...byReadiness(view, successors) };
+}
+
+function byReadiness(view: ConfiguredState, successors: ReadonlyMap<string, string>) {
+  const failed = failedChecks(view);
+  const { ready = [], unready = [] } = Object.groupBy(successors, (pair) =>
+    failed.has(pair.join(' ')) ? 'unready' : 'ready',
+  );
+  return { successors: new Map(ready), unready: new Map(unready) };
 }

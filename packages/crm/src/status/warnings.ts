@@ -1,14 +1,14 @@
 /** The problems of the verdict that have a code: those that the nodes report, and those that follow from the state. */
 
 import {
+  constraintsToAdd,
   deviceDefects,
   devicesFor,
-  drbdConstraintsToAdd,
   type FenceDevice,
+  missingTies,
   splitSecrets,
   unfencingDevices,
   unsafeRequirements,
-  untiedDrbdUsers,
   withoutNumber,
 } from '@nyx/config';
 import type { ResourceStatus, Warning } from '@nyx/contract';
@@ -59,7 +59,7 @@ export function warningsOf(input: StatusInput, resources: readonly ResourceStatu
     ...revokedUseWarnings(input),
     ...divergenceWarnings(input),
     ...requirementWarnings(input),
-    ...drbdUserWarnings(input),
+    ...tieWarnings(input),
     ...replicaWarnings(input),
     ...databaseWarnings(input),
     ...handlerWarnings(input),
@@ -77,6 +77,8 @@ export function warningsOf(input: StatusInput, resources: readonly ResourceStatu
 const REPORTED_SUBJECTS: Readonly<Record<string, (text: string) => Subject>> = {
   NYX_CLUSTER_LINK_UNUSABLE: (text) => ({ type: 'link', link: Number(text) }),
   NYX_CLUSTER_DATAGRAMS_REJECTED: (text) => ({ type: 'sender', nameOrAddress: text }),
+  NYX_HOST_CHECK_FAILED: (text) => ({ type: 'check', resource: text }),
+  NYX_HOST_JOB_FAILED: (text) => ({ type: 'check', resource: text }),
   NYX_HOST_SECRET_MISSING: (text) => ({ type: 'secrets', names: [text] }),
   NYX_HOST_SECRET_WRITABLE: (text) => ({ type: 'secrets', names: text.split(' ') }),
 } satisfies Partial<Record<NyxErrorCode, (text: string) => Subject>>;
@@ -408,9 +410,9 @@ const requirementWarnings = ({ configuration }: StatusInput): Warning[] =>
   );
 
 /** An observer's constraints are Pacemaker's, and the import has warned of them. */
-const drbdUserWarnings = ({ configuration }: StatusInput): Warning[] =>
-  (configuration && !configuration.observing ? untiedDrbdUsers(configuration) : []).map((user) =>
-    warning('NYX_CONFIG_DRBD_CONSTRAINTS', user.problem, drbdConstraintsToAdd(user)),
+const tieWarnings = ({ configuration }: StatusInput): Warning[] =>
+  (configuration && !configuration.observing ? missingTies(configuration) : []).map((tie) =>
+    warning(tie.code, tie.problem, constraintsToAdd(tie)),
   );
 
 /** A node that can launch no agent at all has one warning as an unfit node. */

@@ -1,7 +1,15 @@
 /** Defines a kind of finding: how it is detected in the host facts, its message, and the commands that fix it. */
 
 import type { ClusterConfiguration } from '@nyx/config';
-import type { FailoverTestResult, HealthProblem, HostFinding, ResourceStatus, WitnessStatus } from '@nyx/contract';
+import type {
+  FailoverTestResult,
+  HealthProblem,
+  HostFinding,
+  NodeProblem,
+  ResourceStatus,
+  StandbyCheck,
+  WitnessStatus,
+} from '@nyx/contract';
 import { type NyxErrorCode, withoutPeriod } from '@nyx/foundation';
 import type { HostFacts } from './facts.ts';
 import type { OperationEvent } from './stop-time.ts';
@@ -43,6 +51,9 @@ export interface Examined {
   readonly problems?: readonly Pick<HealthProblem, 'code' | 'summary' | 'nextStep'>[] | undefined;
   /** The nodes of each resource that ran undisturbed during the checks. Undefined if the cluster is not running. */
   readonly placement?: readonly Pick<ResourceStatus, 'id' | 'activeOn'>[] | undefined;
+  /** Undefined if the cluster is not running. */
+  readonly standbyChecks?: readonly StandbyCheck[] | undefined;
+  readonly fileProblems?: readonly NodeProblem[] | undefined;
   /** The event log. Undefined if the cluster is not running. */
   readonly events?: readonly OperationEvent[] | undefined;
 }

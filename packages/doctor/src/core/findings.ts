@@ -12,6 +12,7 @@ import { type Examined, type FindingKind, pairs } from './finding-kind.ts';
 import { NAMES_AND_CLOCKS } from './names-and-clocks.ts';
 import { NETWORKS } from './networks.ts';
 import { configurationFindings, SERVICES } from './services.ts';
+import { passedStandbyChecks, STANDBY } from './standby-checks.ts';
 import { outageCosts, WITNESS_FINDINGS } from './witness.ts';
 
 /**
@@ -20,6 +21,7 @@ import { outageCosts, WITNESS_FINDINGS } from './witness.ts';
  */
 export const FINDING_KINDS: Readonly<Record<string, FindingKind>> = {
   ...SERVICES,
+  ...STANDBY,
   ...NETWORKS,
   ...FAILOVER_READINESS,
   ...WITNESS_FINDINGS,
@@ -80,6 +82,7 @@ function passedChecks(examined: Examined): readonly string[] {
     ...links,
     ...multicast,
     ...devices,
+    ...passedStandbyChecks(examined),
     ...hosts.flatMap(({ node, facts }) =>
       facts.witness?.error === null ? [t`${node} verified that the witness does compare-and-swap`] : [],
     ),

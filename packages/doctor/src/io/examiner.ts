@@ -15,6 +15,8 @@ import type {
   Examination,
   FailoverTestResult,
   HealthProblem,
+  NodeProblem,
+  StandbyCheck,
   TestReport,
   WitnessStatus,
 } from '@nyx/contract';
@@ -62,6 +64,9 @@ export interface ExaminerOptions {
   /** The managed resources that are started, or none while the cluster is changing. */
   readonly placement?: () => NonNullable<Examined['placement']>;
   readonly events?: () => readonly OperationEvent[];
+  /** Both look now, because the status can be minutes behind. */
+  readonly checkStandby?: () => Promise<readonly StandbyCheck[]>;
+  readonly compareFiles?: () => Promise<readonly NodeProblem[]>;
   readonly wallClock: WallClock;
   readonly log: Log;
 }
@@ -162,7 +167,12 @@ export class Examiner implements Doctor {
     const { ring, lastFailoverTest, unmeasuredDevices, witnessNodes, problems, events, wallClock, look } =
       this.#options;
     const placedBefore = this.#options.placement?.() ?? [];
-    const hosts = await this.#askHosts();
+    const { checkStandby, compareFiles } = this.#options;
+    const [hosts, standbyChecks, fileProblems] = await Promise.all([
+      this.#askHosts(),
+      checkStandby?.(),
+      compareFiles?.(),
+    ]);
     const configuration = this.configuration();
     for (const { id, targets } of configuration?.fencing.devices ?? []) {
       const test = deviceTest(id, targets, hosts);
@@ -186,6 +196,8 @@ export class Examiner implements Doctor {
         unmeasuredDevices: unmeasuredDevices(),
         witnessNodes: witnessNodes?.(),
         problems: problems?.(),
+        standbyChecks,
+        fileProblems,
         placement: this.#options
           .placement?.()
           .filter((now) => placedBefore.some((each) => isDeepStrictEqual(each, now))),

@@ -245,6 +245,11 @@ export const CONFIG_ERRORS = {
       'A resource uses a DRBD device, but is not colocated with the promoted volume, or not ordered after its promotion. It can start where the device cannot be opened, and keep the volume from being demoted.',
     remedy: 'Add the constraints that the warning prints.',
   },
+  NYX_CONFIG_MISSING_CONSTRAINT: {
+    meaning:
+      'A resource uses a file system or starts after it, but may run on another node. Or the address through which PostgreSQL replicates can stop before the demotion.',
+    remedy: 'Add the constraints that the warning prints.',
+  },
   NYX_CONFIG_NO_LAST_RESORT: {
     meaning:
       'A constraint makes a resource avoid a node with a finite score. This can act as a ban: if the total score on that node is negative, the resource does not start there, even if no other node is left.',

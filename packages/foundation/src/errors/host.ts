@@ -37,6 +37,27 @@ export const HOST_ERRORS = {
       'An online node lacks the current value of a secret, or two changes of it conflict. Agents get the value that their node has.',
     remedy: 'Start the node on which the secret was set, or set it again: [[nyxctl secret set NAME]]',
   },
+  NYX_HOST_CHECK_FAILED: {
+    meaning: 'A node has checked a resource that it would take over, and found that its start would fail.',
+    remedy: 'Repair the error on that node, and check again: [[nyxctl doctor]]',
+  },
+  NYX_HOST_JOB_FAILED: {
+    meaning: 'The last run of the job that a systemd timer starts has failed. The timer keeps running.',
+    remedy: 'Read the output of the job in the journal. The warning ends with its next successful run.',
+  },
+  NYX_HOST_FILES_DIFFER: {
+    meaning: 'A path that is listed in `files` differs between the nodes.',
+    remedy:
+      'Compare the files with `nyxctl files diff`. Then run `nyxctl files push` on the host that has the right ones.',
+  },
+  NYX_HOST_FILES_REFUSED: {
+    meaning: 'The paths in `files` cannot be compared or copied.',
+    remedy: 'Correct the cause that the message names, or remove the path from `files`.',
+  },
+  NYX_HOST_RESOURCE_NOT_RELOADED: {
+    meaning: 'A resource cannot be reloaded, or its configuration has an error.',
+    remedy: 'Correct the cause that the message names, and repeat the command.',
+  },
   NYX_HOST_RESTART_NEEDED: {
     meaning:
       'The configuration file has changes that require a restart. Only keys, nodes, links and quorum can be reloaded.',

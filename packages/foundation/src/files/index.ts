@@ -10,6 +10,7 @@ export {
 } from './kernel-interfaces.ts';
 export { isReadFault, LastGood } from './last-good.ts';
 export { overwrite } from './overwrite.ts';
+export { type Entry, PLACEHOLDER_NAME, placeEntry, removeEntry } from './place-entry.ts';
 export { readStart } from './read-start.ts';
 export { previousFileOf, RotatingFile, readRotatedJson } from './rotating-file.ts';
 export { exposureOf, isPlanted, isRedirected, isSharedDirectory, readSecretFile } from './secret-file.ts';
@@ -23,5 +24,6 @@ export {
   shareWithGroup,
   trustedRealPath,
   withPlainFile,
+  withTrustedPath,
 } from './trusted-path.ts';
 export { createFile, replaceFile, replaceFileSync, syncDirectory, updateFile } from './write-file.ts';

@@ -19,7 +19,7 @@ interface WriteOptions {
 
 const discard = (path: string): Promise<void> => unlink(path).catch(() => {});
 
-async function writeExclusively(
+export async function writeExclusively(
   path: string,
   content: string | Uint8Array,
   { mode = PRIVATE, isDurable = true }: WriteOptions,

@@ -38,6 +38,11 @@ export class GroupSurvey<Question extends TObject, Answer extends TObject> {
     void this.#follow();
   }
 
+  /** Whether this node has the lowest ID of the members. */
+  get isFirst(): boolean {
+    return this.#members.length > 0 && this.#members.every(({ node }) => node >= this.node);
+  }
+
   /** Resolves to the answers by node ID, when all members have answered or after `limitMs`. Never rejects. */
   async ask(question: Static<Question>, limitMs: number): Promise<Map<number, Static<Answer>>> {
     const id = randomUUID();

@@ -71,11 +71,14 @@ const rejectionAdvice = ({ cause, remedy }: Rejection) => ({
   nextStep: nextStepOf(remedy),
 });
 
-export const warningProblems = ({ warnings }: HealthFacts): readonly Problem[] =>
+export const warningProblems = ({ warnings, servicesWith }: HealthFacts): readonly Problem[] =>
   warnings.map((each) => {
     const [node] = each.problem?.nodes ?? [];
     const subject = node === undefined ? ({ type: 'cluster' } as const) : ({ type: 'host', node } as const);
-    return { ...draftOf(each), subject, ...WARNING_PROBLEMS[each.code], ...each.problem };
+    const problem: Problem = { ...draftOf(each), subject, ...WARNING_PROBLEMS[each.code], ...each.problem };
+    return problem.subject.type === 'check'
+      ? { ...problem, services: servicesWith([problem.subject.resource]) }
+      : problem;
   });
 
 /** Whether a recovery can give up an absent node's writes. Without a witness, DRBD needs `--use-local-data` for that. */

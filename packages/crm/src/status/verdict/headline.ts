@@ -144,10 +144,19 @@ function progressOfStop(resources: readonly ResourceStatus[]): StatedCondition {
 export function takeoverSentence({ takeovers }: HealthFacts, services: readonly ServiceStatus[]): string | null {
   if (services.some(({ state }) => state === 'down' || state === 'unknown')) return null;
   const uncertain = services.filter(({ id, state }) => takeovers.uncertain.includes(id) && state !== 'no-redundancy');
-  if (uncertain.length === 0) return promisedTakeover(services);
+  const unready = idsOf(services).filter((id) => takeovers.unready.has(id));
+  const nodes = [...new Set(unready.flatMap((id) => takeovers.unready.get(id) ?? []))];
   const names = listed(idsOf(uncertain));
-  const doubt = t`The failover of ${names} is uncertain: it depends on a promotion score that the agent has not set yet.`;
-  return joinSentences([promisedTakeover(services), doubt]);
+  const sentences = [
+    promisedTakeover(services),
+    uncertain.length > 0
+      ? t`The failover of ${names} is uncertain: it depends on a promotion score that the agent has not set yet.`
+      : null,
+    unready.length > 0
+      ? t`The failover of ${listed(unready)} is uncertain: a check has failed on ${listed(nodes)}.`
+      : null,
+  ];
+  return joinSentences(sentences) || null;
 }
 
 function promisedTakeover(services: readonly ServiceStatus[]): string | null {

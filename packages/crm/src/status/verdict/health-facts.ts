@@ -175,7 +175,7 @@ export function collectHealthFacts(input: StatusInput, status: BareStatus) {
   // The English message identifies the cause of a warning.
   const english = warnings.length === 0 ? [] : inEnglish(() => warningsOf(input, status.resources));
   const floating = configuration ? floatingAddresses(configuration) : [];
-  const noTakeovers: TakeoverOutlook = { gaps: [], uncertain: [], successors: new Map() };
+  const noTakeovers: TakeoverOutlook = { gaps: [], uncertain: [], unready: new Map(), successors: new Map() };
   return {
     ...permissionFacts(input, status),
     ...nodeFacts(input),

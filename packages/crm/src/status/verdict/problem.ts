@@ -21,6 +21,7 @@ export type Subject =
   | { readonly type: 'cluster' | 'membership' | 'single-node' }
   | { readonly type: 'member' | 'host'; readonly node: string }
   | { readonly type: 'resources' | 'ban'; readonly resources: readonly string[] }
+  | { readonly type: 'check'; readonly resource: string }
   | { readonly type: 'claim'; readonly resource: string; readonly isOnlyReplica: boolean }
   | { readonly type: 'launch'; readonly resource: string; readonly node: string }
   | { readonly type: 'device'; readonly device: string; readonly fault: 'unsafe' | 'distrusted' | 'failing' }
