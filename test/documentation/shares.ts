@@ -11,8 +11,10 @@ const SHARES = {
   applications: /^nyxctl registry get counter\./,
   'witness-guide': /^nyxctl (witness |setup .* witness$|resource set address requires=)/,
   replacing: /^nyxctl (invitation create --replace |fence-device set power-beta )/,
+  standby: /^nyxctl (files diff|resource set page files=)/,
+  'web-application': /^nyxctl (files push .*--yes|.* shop\b|database add postgresql 192\.168\.2\.236)/,
   'getting-started':
-    /^nyxctl (setup web|invitation create|join \d|failover test|doctor|restart page|secret set (bmc|mattermost)|fence-device \w+ power-(primary|secondary) |alert add outages|resource add .* --group site|resource set site )/,
+    /^nyxctl (setup web|invitation create|join \d|failover test|doctor|files push$|resource reload page|secret set (bmc|mattermost)|fence-device \w+ power-(primary|secondary) |alert add outages|resource add .* --group site|resource set site )/,
   joining: /^nyxctl (setup|join|node remove(?! nyx-third)|backup|restore)\b/,
   recipes:
     /^nyxctl (database |\w+ (postgresql|mariadb|redis)\b|move (nfs|app|nightly)$|secret set (postgresql|mariadb|redis)|standby NODE --yes)/,
@@ -63,6 +65,8 @@ export const NAMES: readonly string[] = [
   'nyxctl recover --confirm',
   'nyxctl node remove',
   'nyxctl replicate',
+  'nyxctl resource add',
+  'nyxctl resource reload',
   'nyxctl secret set',
   'nyxctl stop',
   'nyxctl why',

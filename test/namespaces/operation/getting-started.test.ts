@@ -8,7 +8,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { DEADLINE_MS, waitFor } from '../../../tools/lab/deadline.ts';
 import { WEBHOOK_URL } from '../../../tools/lab/topology.ts';
 import { Share } from '../../documentation/shares.ts';
-import { documentedBlock, guideLines, runGuideBlock } from '../../machines/documented-setup.ts';
+import { guideLines, runGuideBlock } from '../../machines/documented-setup.ts';
 import { BMC_USER } from '../host-site.ts';
 import { untilServed, untilStatus, webServer } from '../support/installed-hosts.ts';
 import { useHosts } from '../support/lab-fixture.ts';
@@ -106,17 +106,14 @@ describe.skipIf(!canMakeNodes || reason !== null)('the getting-started guide', (
       await type(second, 'on either host, the service');
       const holder = await untilServed(site());
       const server = await webServer(holder);
-      const reload = documentedBlock('guides/maintenance.md', 'on every node, to reload nginx');
-      for (const host of hosts)
-        await host.must(`echo 'add_header X-Reloaded yes;' >/etc/nginx/conf.d/reloaded.conf && ${reload}`);
+      const other = hosts.find((host) => host !== holder) as SystemdHost;
+      await other.must(`echo 'add_header X-Reloaded yes;' >/etc/nginx/conf.d/reloaded.conf`);
+      await other.must(`${pages.take('nyxctl files push')} --yes && ${pages.take('nyxctl resource reload page')}`);
       await holder.until('curl -sI http://127.0.0.1/ | grep -q X-Reloaded');
       expect(await webServer(holder)).toBe(server);
-      await first.must(pages.take('nyxctl restart page'));
-      expect(await webServer(holder)).not.toBe(server);
       await untilStatus(holder, 'both BMCs working', ({ fencing: { devices } }) =>
         devices.every(({ state }) => state === 'working'),
       );
-      const other = hosts.find((host) => host !== holder) as SystemdHost;
       await changeBmcPassword(holder, other);
       await untilStatus(other, 'the other host could take over', ({ takeoverGaps }) => takeoverGaps?.length === 0);
       for (const line of linesOf('on either host, at the end')) await other.until(line);

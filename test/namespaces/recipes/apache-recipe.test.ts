@@ -5,7 +5,7 @@ import { canRunSoftware } from '../support/permission.ts';
 import { recipe } from '../support/recipes.ts';
 import { type SystemdHost, skipReasonForSystemd } from '../systemd-host.ts';
 import { installSoftware, startOnHosts } from './services/host-cluster.ts';
-import { addResources, type Cluster, eventsOn, untilStatus } from './services/service.ts';
+import { addResources, type Cluster, eventsOn, expectReadyStandby, untilStatus } from './services/service.ts';
 
 const page = recipe('apache');
 const [WITH_PING = '', WITH_ETHMONITOR = ''] = page.documents;
@@ -70,9 +70,7 @@ describe.skipIf(!canRunSoftware || skipReasonForSystemd() !== null)('the recipe 
     expect((await untilServing())[0].name).toBe(idle.name);
   });
 
-  it('with the preference, the address follows the ping replies, and keeps running without any', async () => {
-    const [preference = 'missing'] = page.text.match(/\{ locate: web-ip, prefer: .*?\}/) ?? [];
-    await addResources(site().first, base, WITH_PING.replace(/\{ locate: .*\}/, preference));
+  it('the address keeps running if no host gets a ping reply', async () => {
     const [active, idle] = await untilServing();
     for (const host of [active, idle]) {
       await host.must('ip route add blackhole 192.168.2.10');
@@ -89,6 +87,50 @@ describe.skipIf(!canRunSoftware || skipReasonForSystemd() !== null)('the recipe 
       await untilAttribute(host, 'pingd', 1);
     }
     expect((await untilServing())[0].name).toBe(idle.name);
+  });
+
+  it('Apache is reloaded on both hosts, but on neither if one has an error', async () => {
+    const [active, idle] = await untilServing();
+    await expectReadyStandby(active);
+    const setHeader = (directive: string) =>
+      `a2enmod -q headers; echo '${directive} set X-Reloaded yes' >/etc/apache2/conf-enabled/new.conf`;
+    await active.must(setHeader('Header'));
+    await idle.must(setHeader('Haeder'));
+    const refused = await active.run('nyxctl resource reload web');
+    expect(refused.stderr.replaceAll(/\s+/g, ' ')).toMatch(`${idle.name} has failed: “AH00526: Syntax error on line 1`);
+    await active.must('! curl -sI http://127.0.0.1/ | grep X-Reloaded');
+    await idle.must(`${setHeader('Header')}; nyxctl resource reload web`);
+    for (const host of [active, idle]) await host.until('curl -sI http://127.0.0.1/ | grep X-Reloaded');
+  });
+
+  it('a certificate without its key is named, and does not end Apache', async () => {
+    const [active, idle] = await untilServing();
+    const create = (key: string, certificate: string) =>
+      `openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=web -keyout ${key} -out ${certificate}`;
+    const secure =
+      '<VirtualHost *:443>\nSSLEngine on\nSSLCertificateFile web.pem\nSSLCertificateKeyFile web.key\n</VirtualHost>';
+    for (const host of [active, idle])
+      await host.must(
+        `cd /etc/apache2; a2enmod -q ssl; ${create('web.key', 'web.pem')}; echo '${secure}' >sites-enabled/secure.conf`,
+      );
+    await active.must('nyxctl resource reload web');
+    const before = await active.must(INVOCATION);
+    await active.must(create('/dev/null', '/etc/apache2/web.pem'));
+    const refused = await active.run('nyxctl resource reload web');
+    expect(refused.stderr.replaceAll(/\s+/g, ' ')).toContain('matches the certificate /etc/apache2/web.pem');
+    expect(await active.must(INVOCATION)).toBe(before);
+    for (const host of [active, idle])
+      await host.must('cd /etc/apache2; a2dismod -q ssl; rm web.* sites-enabled/secure.conf');
+    await active.must('nyxctl resource reload web');
+  });
+
+  it('an Apache that hangs is recovered', async () => {
+    const [active] = await untilServing();
+    const before = await active.must(INVOCATION);
+    await active.must('systemctl kill --signal=STOP apache2');
+    await expect.poll(() => active.must(INVOCATION)).not.toBe(before);
+    await untilServing();
+    await active.must('nyxctl cleanup');
   });
 
   it('the address leaves a host that has lost its carrier', async () => {

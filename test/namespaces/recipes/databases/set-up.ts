@@ -8,7 +8,7 @@ import type { HostSite } from '../../host-site.ts';
 import { attachWatchdog, type HostWatchdog } from '../../support/host-watchdog.ts';
 import { recipe } from '../../support/recipes.ts';
 import { createDisk, installSoftware, startOnHosts } from '../services/host-cluster.ts';
-import { writeCommand } from '../services/service.ts';
+import { expectReadyStandby, writeCommand } from '../services/service.ts';
 import type { Database } from './database.ts';
 import { DatabasePair } from './pair.ts';
 
@@ -80,6 +80,7 @@ export async function setUpDatabase(
   const { primary } = await pair.untilRedundant();
   const check = 'nyxctl config show >/run/site.yaml; nyxctl config check /run/site.yaml 2>&1';
   expect(await pair.run(primary, check)).not.toContain('NYX_CONFIG_STARTED_AT_BOOT');
+  await expectReadyStandby(pair.host(primary));
   await pair.run(primary, database.createTable);
   if (kind.mebibytes > 0) await pair.run(primary, database.grow(kind.mebibytes));
   // A backup has the database's secret, also if the configuration does not use it.

@@ -14,12 +14,14 @@ open my $lines, '>>', '/data/lines' or die $!;
 my $server = IO::Socket::INET->new(LocalPort => 8080, Listen => 5, ReuseAddr => 1) or die $!;
 while (my $client = $server->accept) {
   sysread $client, my $request, 4096;
+  print $client "HTTP/1.0 204 Alive\r\n\r\n" if $request =~ m{^GET /alive };
   $request =~ m{^PUT /(\d+) } or next;
   syswrite($lines, "$1\n") && $lines->sync or die $!;
   print $client "HTTP/1.0 204 Stored\r\n\r\n";
 }`;
 
-const BUILD_IMAGE = `tar -ch /server /usr/bin/perl /usr/lib/*/perl-base $(ldd /usr/bin/perl | grep -o '/[^ ]*') |
+const BUILD_IMAGE = `apt-get install --no-install-recommends wget
+  tar -ch /server /usr/bin/perl /usr/bin/wget /usr/lib/*/perl-base $(ldd /usr/bin/perl /usr/bin/wget | grep -o '/[^ :]*' | sort -u) |
   docker import --change 'CMD ["/usr/bin/perl", "/server"]' - app:1.0`;
 
 /** The hosts cannot change kernel settings, and their disks are overlays already. */
@@ -50,8 +52,10 @@ export function docker(site: HostSite): Service {
     identity: "docker inspect --format '{{.State.StartedAt}}' app-container",
     async finish(active, idle) {
       await idle.must('running=$(docker ps --quiet) && test -z "$running"');
-      await active.must('docker kill app-container');
-      await this.check(active);
+      for (const signal of ['KILL', 'STOP']) {
+        await active.must(`pkill -${signal} -xf '/usr/bin/perl /server'`);
+        await this.check(active);
+      }
     },
   };
 }

@@ -53,6 +53,13 @@ export function scheduledJob({ shared }: HostSite): Service {
       // A failed job moves nothing, and the timer starts the next one.
       await active.must('systemctl kill --signal=KILL nightly.service');
       await expect.poll(runs).toEqual([...expected, began(active.name)]);
+      await active.must(
+        `set -e; printf '#!/bin/sh\nexit 3\n' >/run/job; install /run/job /usr/local/bin/nightly; systemctl kill nightly`,
+      );
+      const status = () => active.must('nyxctl doctor >/dev/null; nyxctl status || true');
+      await expect.poll(status).toContain('last run of nightly.service');
+      await active.must('install /bin/true /usr/local/bin/nightly');
+      await expect.poll(status).not.toContain('last run of nightly.service');
     },
   };
 }

@@ -3,7 +3,7 @@
  * the host. It works on hosts with systemd and on guests, and throws at the first failed check.
  */
 import assert from 'node:assert/strict';
-import type { JournalEntry, StatusView } from '@nyx/contract';
+import type { Examination, HostFinding, JournalEntry, StatusView } from '@nyx/contract';
 import { parse, stringify } from 'yaml';
 import { waitFor } from '../../../../tools/lab/deadline.ts';
 import { commandLinesIn } from '../../../documentation/command-lines.ts';
@@ -110,6 +110,14 @@ export async function addResources(host: Host, base: string, document: string): 
   await host.must(`nyxctl config apply /run/next.yaml ${LONG_TIMEOUT}`);
 }
 
+/** Checks now, and fails if any node finds a fault in a resource that it would take over, or a file that differs. */
+export async function expectReadyStandby(host: Host): Promise<void> {
+  const { findings }: Examination = JSON.parse(await host.must('nyxctl doctor --json || true'));
+  const isOfStandby = ({ kind }: HostFinding) =>
+    /^(standby-broken|files-differ|job-failed|.*_CONSTRAINTS?)$/.test(kind);
+  assert.deepEqual(findings.filter(isOfStandby), []);
+}
+
 export async function testService<H extends Host>(cluster: Cluster<H>, page: Recipe, service: Service): Promise<void> {
   const { hosts } = cluster;
   const initial = await untilStatus(
@@ -165,6 +173,7 @@ export async function testService<H extends Host>(cluster: Cluster<H>, page: Rec
   await first.powerOff();
   await check('a power cut', second, first);
   await checkReturn(first, second);
+  await expectReadyStandby(second);
   await service.finish(second, first);
   const warnings = await second.must('nyxctl config show >/run/now.yaml && nyxctl config check /run/now.yaml 2>&1');
   assert.doesNotMatch(warnings, /NYX_CONFIG_/);

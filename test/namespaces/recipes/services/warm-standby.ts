@@ -1,11 +1,11 @@
-/** Takes the warm standby recipe through a switchover and a power cut. */
+/** Takes the warm standby recipe through a switchover, a power cut and a server that hangs. */
 import { expect } from 'vitest';
 import { DEADLINE_MS } from '../../../../tools/lab/deadline.ts';
 import type { HostSite } from '../../host-site.ts';
 import { blockWith, recipe } from '../../support/recipes.ts';
 import type { SystemdHost } from '../../systemd-host.ts';
 import { installSoftware, startOnHosts } from './host-cluster.ts';
-import { addResources, untilStatus } from './service.ts';
+import { addResources, expectReadyStandby, untilStatus } from './service.ts';
 
 export async function testWarmStandby(site: HostSite): Promise<void> {
   const page = recipe('warm-standby');
@@ -21,6 +21,7 @@ export async function testWarmStandby(site: HostSite): Promise<void> {
   const { services } = await untilStatus(cluster, first, 'health', ({ verdict }) => verdict.state === 'healthy');
   const [active, idle] = services[0]?.nodes[0] === first.name ? [first, second] : [second, first];
   await untilServedBy(active);
+  await expectReadyStandby(active);
   const before = [await serverOn(active), await serverOn(idle)];
   await active.must('nyxctl move site');
   await untilServedBy(idle);
@@ -29,4 +30,8 @@ export async function testWarmStandby(site: HostSite): Promise<void> {
   await idle.powerOff();
   await untilServedBy(active);
   expect(await serverOn(active)).toBe(before[0]);
+
+  await active.must('kill -STOP $(pgrep -x nginx)');
+  await active.until(`! kill -0 ${before[0]}`);
+  await untilServedBy(active);
 }
