@@ -230,7 +230,7 @@ describe.skipIf(!canRunSoftware || skipReasonForSystemd() !== null)('a standby',
 
   it('reports files that differ, and copies them only on request', async () => {
     await active.must(`chmod 640 /etc/site/site.key; chgrp app-data /etc/site/site.key
-      echo 'add_header X-Pushed yes;' >/etc/nginx/conf.d/new.conf; rm /etc/nginx/sites-enabled/default; sed -i s/768/769/ /etc/nginx/nginx.conf`);
+      echo 'add_header X-Pushed yes always;' >/etc/nginx/conf.d/new.conf; rm /etc/nginx/sites-enabled/default; sed -i s/768/769/ /etc/nginx/nginx.conf`);
     await active.must(
       `${pages.take('nyxctl resource set page files=/etc/nginx')}; nyxctl resource set site files=/etc/site`,
     );

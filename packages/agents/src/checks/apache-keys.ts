@@ -5,7 +5,7 @@ import { t } from '@nyx/foundation';
 import { readSmallFile } from './check-files.ts';
 import { CheckFailure, type Inspection } from './inspection.ts';
 
-/** Makes `-t` list the configuration files and the certificates. */
+/** Makes `-t` list the configuration files and the certificates. It then no longer requires that those exist. */
 export const APACHE_LISTS = ['-D', 'DUMP_INCLUDES', '-D', 'DUMP_CERTS'];
 
 function isPair(certificate: string, key: string): boolean {

@@ -50,7 +50,7 @@ const runApache = (host: Inspection, script: string, { program, file }: WebServe
 const runTest = (host: Inspection, server: WebServer) =>
   server.kind === 'nginx'
     ? host.run(server.program, '-T', '-q', '-s', 'reopen', '-e', '/dev/null', '-c', server.file)
-    : runApache(host, APACHE_TEST, server, '-t', ...APACHE_LISTS);
+    : runApache(host, APACHE_TEST, server, '-t');
 
 /** Apache has the place of an error on one line, and the error on the next. */
 const errorOf = ({ kind }: WebServer, errors: string): string =>
@@ -82,7 +82,10 @@ export async function testServer(host: Inspection, server: WebServer, isRunning:
     if (await includesAbsentFiles(host, server)) return;
     throw new CheckFailure(error);
   }
-  if (server.kind === 'apache') return requireApacheKeys(host, dirname(server.file), stdout);
+  if (server.kind === 'apache') {
+    const lists = await runApache(host, APACHE_TEST, server, '-t', ...APACHE_LISTS);
+    return requireApacheKeys(host, dirname(server.file), lists.stdout);
+  }
   for (const path of new Set(createdFiles(stdout))) {
     const isMissing = (await host.absentPlaceOf(path)) === undefined && (await fileStatus(dirname(path))) === null;
     if (isMissing && !/^(?:\/var)?\/run\//.test(path))
