@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/device-slower-than-another.
 edits:
   - file: packages/crm/src/dc/fencing/delay.ts
     find: |
-      { self: self.name, peer: target }, view.detectionSkewMs
+      const pair = { self: self.name, peer: target };
     replace: |
-      { self: target, peer: self.name }, view.detectionSkewMs
+      const pair = { self: target, peer: self.name };
