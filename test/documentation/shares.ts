@@ -11,7 +11,7 @@ const SHARES = {
   applications: /^nyxctl registry get counter\./,
   'witness-guide': /^nyxctl (witness |setup .* witness$|resource set address requires=)/,
   replacing: /^nyxctl (invitation create --replace |fence-device set power-beta )/,
-  standby: /^nyxctl (files diff|resource set page files=)/,
+  standby: /^nyxctl (files diff|resource set page files=|resource reload RESOURCE)/,
   'web-application': /^nyxctl (files push .*--yes|.* shop\b|database add postgresql 192\.168\.2\.236)/,
   'getting-started':
     /^nyxctl (setup web|invitation create|join \d|failover test|doctor|files push$|resource reload page|secret set (bmc|mattermost)|fence-device \w+ power-(primary|secondary) |alert add outages|resource add .* --group site|resource set site )/,
@@ -68,6 +68,7 @@ export const NAMES: readonly string[] = [
   'nyxctl resource add',
   'nyxctl resource reload',
   'nyxctl secret set',
+  'nyxctl standby',
   'nyxctl stop',
   'nyxctl why',
   'nyxctl witness add',

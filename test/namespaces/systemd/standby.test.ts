@@ -259,7 +259,6 @@ describe.skipIf(!canRunSoftware || skipReasonForSystemd() !== null)('a standby',
       await host.must(
         `! (journalctl; nyxctl audit; grep -rh --exclude-dir=replaced-files "" /var/lib/nyx) | grep -a -e ${digest} -e 'PRIVATE KEY' -e X-Pushed`,
       );
-    expect(pages.left).toEqual([]);
   });
 
   it('is reloaded from the other host, and only with a valid configuration', async () => {
@@ -270,10 +269,11 @@ describe.skipIf(!canRunSoftware || skipReasonForSystemd() !== null)('a standby',
     expect(oneLine(await idle.run('nyxctl resource reload page'))).toContain('has not loaded the new configuration');
     await active.must(`rm /etc/nginx/conf.d/x.conf; ! ${header}`);
     expect(oneLine(await idle.run('nyxctl resource reload app'))).toContain('app cannot reload');
-    expect(await idle.must('nyxctl resource reload site')).toBe(
+    expect(await idle.must(pages.take('nyxctl resource reload RESOURCE', { RESOURCE: 'site' }))).toBe(
       `Reloaded page on ${active.name}.\nReloaded apache on ${active.name}.`,
     );
     await active.until(header);
+    expect(pages.left).toEqual([]);
   });
 
   it('has old or new files after a power cut in a push, and is reported as different when it returns', async () => {
