@@ -21,7 +21,7 @@ while (my $client = $server->accept) {
 }`;
 
 const BUILD_IMAGE = `apt-get install --no-install-recommends wget
-  tar -ch /server /usr/bin/perl /usr/bin/wget /usr/lib/*/perl-base $(ldd /usr/bin/perl /usr/bin/wget | grep -o '/[^ :]*' | sort -u) |
+  tar -ch /server /usr/lib/*/perl-base $(ldd /usr/bin/perl /usr/bin/wget | grep -o '/[^ :]*' | sort -u) |
   docker import --change 'CMD ["/usr/bin/perl", "/server"]' - app:1.0`;
 
 /** The hosts cannot change kernel settings, and their disks are overlays already. */
