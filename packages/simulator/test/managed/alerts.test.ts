@@ -1,5 +1,5 @@
 /** Tests the alerts that the DC sends about service availability and redundancy. */
-import { type AlertEffect, clusterHistory } from '@nyx/crm/core';
+import { type AlertEffect, clusterHistory, reportingOf } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import type { AlertRoute } from '../../src/managed/world/alert-sender.ts';
 import { document, GROUP } from './documents.ts';
@@ -43,6 +43,18 @@ describe('alerts', () => {
     cluster.impair(dc ?? '', null);
     cluster.runFor(ROW_MS);
     expect(new Set(senders)).toEqual(new Set([dc]));
+  });
+
+  it("are not sent again if the DC's network returns during their delivery", () => {
+    const cluster = Scene.started();
+    const dc = cluster.core('node-1').state.dc ?? '';
+    cluster.impair(dc, 'eth0 has no carrier');
+    const isPending = () => reportingOf(cluster.core(dc).state).pendingAlerts.length > 0;
+    for (let ms = 0; ms < ROW_MS && !isPending(); ms += 5) cluster.runFor(5);
+    cluster.impair(dc, null);
+    cluster.runFor(ROW_MS);
+    expect(cluster.alerts.length).toBeGreaterThan(1);
+    expect(cluster.alerts).toEqual([...new Set(cluster.alerts)]);
   });
 
   it('report the recovery of dependent services once, even if the last one starts slowly', () => {

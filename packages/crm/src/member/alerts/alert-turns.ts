@@ -12,15 +12,6 @@ import { ALERT_TURN_MS, type PendingAlert } from '../../replicated/state/inciden
 
 const TIMER = 'alerts/turn/';
 
-/** Returns how many members have their turn before this one. The DC is first, unless its network has failed. */
-export function senderRank({ nodes, dc }: ClusterState, self: string, isDc: boolean): number {
-  const penalty = ({ name, networkFailure }: NodeRecord): number => (networkFailure ? 2 : 0) + (name === dc ? 0 : 1);
-  const senders = nodes.filter(isOnline).sort((one, other) => penalty(one) - penalty(other));
-  const rank = senders.findIndex(({ name }) => name === self);
-  if (rank >= 0) return rank;
-  return isDc ? 0 : senders.length + 1;
-}
-
 interface Turn {
   /** This member sends the recipient's alerts up to this event. */
   upToSeq: number;
@@ -31,6 +22,27 @@ interface Turn {
 export class AlertTurns {
   /** By recipient. */
   #turns = new Map<string, Turn>();
+  /** The member that sends first in place of a DC without a network. */
+  #substitute: string | null = null;
+
+  /**
+   * Returns how many members have their turn before this one. The DC is first, unless its network has failed. A substitute
+   * stays first until no alert is pending, because a delivery may be under way.
+   */
+  rank({ nodes, dc }: ClusterState, pending: readonly PendingAlert[], self: string, isDc: boolean): number {
+    if (pending.length === 0) {
+      this.#substitute = null;
+      return 0;
+    }
+    const penalty = ({ name, networkFailure }: NodeRecord): number =>
+      (networkFailure ? 3 : 0) + (name === this.#substitute ? 0 : name === dc ? 1 : 2);
+    const senders = nodes.filter(isOnline).sort((one, other) => penalty(one) - penalty(other));
+    const first = senders[0]?.name ?? null;
+    this.#substitute = first === dc ? null : first;
+    const rank = senders.findIndex(({ name }) => name === self);
+    if (rank >= 0) return rank;
+    return isDc ? 0 : senders.length + 1;
+  }
 
   /** Returns true if a turn of this member has come. */
   takeTimer(id: string): boolean {

@@ -16,7 +16,7 @@ import { type ClusterState, findNode } from '../../replicated/state/cluster-stat
 import { ALERT_MAX_AGE_MS, type AlertKey, hasAlert, type PendingAlert } from '../../replicated/state/incidents.ts';
 import { messageOf, type StoredEntry } from '../../reporting/catalog.ts';
 import { seriesOf } from './alert-queue.ts';
-import { AlertTurns, senderRank } from './alert-turns.ts';
+import { AlertTurns } from './alert-turns.ts';
 import { WaitingAlert } from './waiting-alert.ts';
 
 const REPEATS_TIMER = 'alerts/repeats';
@@ -67,7 +67,7 @@ export class Alerting {
     this.#justDelivered = null;
     if (this.#reportedInEpoch !== epoch) this.#reportDeliveries(state, epoch, effects);
     const pending = reportingOf(state).pendingAlerts;
-    const rank = pending.length === 0 ? 0 : senderRank(state, this.#self, isDc);
+    const rank = this.#turns.rank(state, pending, this.#self, isDc);
     if ((pending === this.#handedOver?.pending && rank === this.#handedOver.rank) || configuration === null) return;
     this.#handedOver = { pending, rank };
     const own = this.#turns.ownAlerts(pending, rank, effects);
