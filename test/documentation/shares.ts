@@ -68,7 +68,6 @@ export const NAMES: readonly string[] = [
   'nyxctl resource add',
   'nyxctl resource reload',
   'nyxctl secret set',
-  'nyxctl standby',
   'nyxctl stop',
   'nyxctl why',
   'nyxctl witness add',
