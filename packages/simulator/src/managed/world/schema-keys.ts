@@ -20,6 +20,8 @@ export const IRRELEVANT: Readonly<Record<string, string>> = {
   timing: IN_RING_SIMULATION,
   'ring-port': 'simulated hosts have no sockets',
   'resources.*.clients': 'the daemon probes these addresses, outside the core of the manager',
+  'resources.*.files': 'the daemon compares these paths, outside the core of the manager',
+  'resources.*.monitor-url': 'the executor requests it, and the simulator replaces the executor',
   'watchdog.device': 'simulated hosts have no device files',
   ...Object.fromEntries(
     ['backend=nyx', 'backend=s3', 'credentials', 'fingerprint', 'ca-file', 'region'].map((key) => [
