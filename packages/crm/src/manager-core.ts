@@ -512,11 +512,7 @@ export class ManagerCore {
 
   /** Whether the members have quorum, or an operator has forced them to continue without it. */
   get quorate(): boolean {
-    return (this.#ring.quorate || this.#isRecovered) && !this.#witness.hasLostQuorum;
-  }
-
-  get #isRecovered(): boolean {
-    return this.#replica.isRecovered && this.#replica.isPrimary;
+    return (this.#ring.quorate || this.#replica.isRecovered) && !this.#witness.hasLostQuorum;
   }
 
   /** The context in which a message from this member would be applied now. */
@@ -576,7 +572,7 @@ export class ManagerCore {
       epochMs: this.#epochMs,
       clusterMs: this.clusterMs,
       quorate: this.quorate,
-      isRecovered: this.#isRecovered,
+      isRecovered: this.#replica.isRecovered && this.#replica.isPrimary,
       ready: inSync && isNodeOnline(state, this.#options.self.name),
       reason: this.#localRole.reason(inSync),
       schedule: this.#options.environment.schedule,

@@ -94,7 +94,7 @@ export class Replica {
   members: readonly GroupMember[] = [];
   /** The role of this partition. Valid only while this member is in sync; until then it acts as `non-primary`. */
   partitionRole: PartitionRole = 'non-primary';
-  /** Whether an operator's confirmation made this partition primary in the current epoch, regardless of its votes. */
+  /** Whether an operator's confirmation replaces quorum. That ends when a member leaves, or the members have a majority. */
   isRecovered = false;
   round: SyncRound | null = null;
   /** The digest of this node's file, if it was written after startup. Bootstrap uses the file as it was at startup. */
@@ -249,9 +249,12 @@ export class Replica {
     this.#leaveEpoch();
     if (this.#stored) this.#load(this.#stored);
     this.#stored = null;
-    this.isRecovered = false;
     this.#continueDecision = null;
     this.members = configuration.members;
+    // One of two nodes continues by its own records.
+    this.isRecovered &&=
+      !this.configuration?.quorum.twoNode &&
+      this.state.primary.component.members.every((name) => this.memberNames.includes(name));
     this.#ring = ringText(configuration.ring);
     this.#ringSeq = configuration.ring.seq;
     this.#groupChange = configuration.change;
@@ -311,6 +314,7 @@ export class Replica {
       name,
       ...ringView,
       cameFrom: this.#historyId,
+      ...(this.isRecovered && { isRecovered: true }),
       component: state.primary.component,
       survivorOnDisk: state.primary.survivorOnDisk,
       revision: state.revision,
@@ -413,6 +417,7 @@ export class Replica {
     const { name } = this.#self;
     const commandId = this.#continueDecision?.recovery?.commandId ?? null;
     this.consequences.push({ type: 'agreement', agreement, commandId });
+    this.isRecovered = false;
     if (agreement.kind === 'agreed' && agreement.inSync.includes(name)) {
       this.#enter(round, agreement, commandId === null ? 0 : 1);
     } else if (agreement.kind === 'agreed' && agreement.behind.includes(name)) {
@@ -428,9 +433,7 @@ export class Replica {
     const entry = [...round.summaries.entries()].find(([, summary]) => summary.name === agreement.source);
     if (!entry) return;
     const [sourceId, source] = entry;
-    this.#agreedIn = this.epoch;
-    this.#historyId = this.epoch;
-    this.partitionRole = agreement.partitionRole;
+    this.#takeRole(agreement);
     const wasLastSurvivor = source.twoNode && this.state.primary.component.members.length === 1;
     const { epochMs = 0, clusterMs = 0 } = this.#summaryTimes.get(sourceId) ?? {};
     this.state.clusterMs = Math.max(this.state.clusterMs, clusterMs);
@@ -456,6 +459,13 @@ export class Replica {
       this.consequences.push({ type: 'snapshot', epoch: this.epoch, parts, afterWrite: wasLastSurvivor });
     }
     this.#finishSync(round);
+  }
+
+  #takeRole({ partitionRole, isRecovered }: Agreed): void {
+    this.#agreedIn = this.epoch;
+    this.#historyId = this.epoch;
+    this.partitionRole = partitionRole;
+    this.isRecovered = isRecovered ?? false;
   }
 
   #presentMembers(agreement: Agreed): readonly Presence[] {
@@ -494,9 +504,7 @@ export class Replica {
     this.integrity.fault = null;
     if ([...round.summaries.values()].some(({ name, hasFault }) => name === agreement.source && hasFault))
       this.integrity.raise(`it is a copy of the inconsistent state on ${agreement.source}`);
-    this.#agreedIn = this.epoch;
-    this.#historyId = this.epoch;
-    this.partitionRole = agreement.partitionRole;
+    this.#takeRole(agreement);
     this.#adoptState(`adopting the state of ${agreement.source}`);
     this.consequences.push({ type: 'adopted' });
     this.#finishSync(round);

@@ -4,6 +4,7 @@
  */
 import { messageOf, reportingOf } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
+import { OTHER_BUILD } from '../../src/managed/checkers/other-build.ts';
 import { codedProblems, Scene } from './scene.ts';
 
 const refusalOf = (cluster: Scene, node: string, ...confirm: string[]): string | undefined =>
@@ -208,6 +209,57 @@ describe('a minority partition', () => {
     expect(refusalOf(cluster, 'node-3', 'node-1', 'node-2')).toBeUndefined();
     cluster.settle();
     cluster.expectService('node-3');
+  });
+});
+
+describe.each([
+  ['the same history', []],
+  ['a later majority', ['node-1']],
+])('a node that knows %s and joins a recovered minority', (_, lostFirst) => {
+  function afterReturn(featureLevel?: number) {
+    const cluster = new Scene({ nodeCount: 5 });
+    if (featureLevel) cluster.host('node-2').release = (environment) => ({ ...environment, featureLevel });
+    cluster.boot();
+    cluster.settle();
+    for (const name of lostFirst) cluster.lose(name);
+    cluster.kill('node-1', 'node-2', 'node-3', 'node-4', 'node-5');
+    cluster.runFor(2000);
+    cluster.boot('node-1');
+    cluster.runFor(30_000);
+    expect(refusalOf(cluster, 'node-1', 'node-2', 'node-3', 'node-4', 'node-5')).toBeUndefined();
+    cluster.settle();
+    const before = cluster.log.length;
+    cluster.boot('node-2');
+    cluster.runFor(60_000);
+    return { cluster, stops: cluster.log.slice(before).filter((line) => line.includes('stop')) };
+  }
+
+  it.skipIf(OTHER_BUILD)('stops nothing, and can take the service', () => {
+    const { cluster, stops } = afterReturn();
+    expect(stops).toEqual([]);
+    expect(cluster.core('node-2').status()).toMatchObject({ quorum: { quorate: true } });
+    expect(
+      cluster.ask('node-2', { type: 'standby', nodes: ['node-1'], stopServices: true }).refusal?.code,
+    ).toBeUndefined();
+    // The later majority's state lacks the confirmation, so the absent nodes are fenced first.
+    cluster.runUntil(() => cluster.placeOf('web') === 'node-2', 600_000);
+    cluster.expectService('node-2');
+  });
+
+  it('stops nothing at feature level 1 either, but changes need another confirmation', () => {
+    const { cluster, stops } = afterReturn(1);
+    expect(stops).toEqual([]);
+    cluster.expectService('node-1');
+    expect(cluster.ask('node-1', { type: 'standby', nodes: ['node-1'], stopServices: true }).refusal?.code).toBe(
+      'NYX_CLUSTER_NOT_QUORATE',
+    );
+  });
+
+  it('ends the recovery if the two are partitioned', () => {
+    const { cluster } = afterReturn();
+    cluster.cut('node-2');
+    cluster.runFor(30_000);
+    expect(['node-1', 'node-2'].map((name) => cluster.core(name).quorate)).toEqual([false, false]);
   });
 });
 

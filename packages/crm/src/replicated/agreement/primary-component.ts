@@ -61,6 +61,8 @@ export interface Agreed {
   /** The members that must copy the source's replica. */
   readonly behind: readonly string[];
   readonly refused: readonly RefusedMember[];
+  /** Present if the members have no majority, but an earlier `nyxctl recover` still holds for them. */
+  readonly isRecovered?: true;
 }
 
 export type Agreement = Waiting | Agreed;
@@ -132,7 +134,13 @@ function agreeAmongThemselves(summaries: readonly Summary[]): Agreement {
   const { accepted, refused } = admit(summaries, source);
   const partitionRole =
     source.bootstrap === null ? bootstrapRole(accepted, source) : partitionRoleOf(accepted, refused, source);
-  if (partitionRole === 'non-primary') return agreeWithoutMajority(accepted, refused);
+  if (partitionRole === 'non-primary') {
+    const agreement = agreeWithoutMajority(accepted, refused);
+    if (agreement.kind === 'waiting' || !continuesRecovery(accepted, source)) return agreement;
+    // A member of a lower level would not take the partition for primary. Its services keep running nevertheless.
+    const isKnownToAll = summaries.every(({ featureLevel }) => featureLevel >= LASTING_RECOVERY_LEVEL);
+    return { ...(isKnownToAll ? agreed('primary', accepted, source, refused) : agreement), isRecovered: true };
+  }
   if (typeof partitionRole !== 'string') return { ...partitionRole, refused: [...refused, ...partitionRole.refused] };
   return agreed(partitionRole, accepted, source, refused);
 }
@@ -146,6 +154,21 @@ export function forceAgreement(summaries: readonly Summary[]): Agreement {
   if (!source || source.bootstrap === null) return agree(summaries);
   const { accepted, refused } = admit(summaries, source);
   return agreed('primary', accepted, source, refused);
+}
+
+/** The feature level from which a recovered partition stays primary when nodes join it. */
+const LASTING_RECOVERY_LEVEL = 2;
+
+/**
+ * Whether nodes have only joined a partition that an operator has forced to continue. No other partition can have all its members
+ * too. A running member with a later record has come from nodes that the operator took for off, which ends the recovery.
+ */
+function continuesRecovery(accepted: readonly Summary[], source: Summary): boolean {
+  const present = accepted.map(({ name }) => name);
+  const candidates = source.cameFrom === null ? accepted : [source];
+  return candidates.some(
+    ({ isRecovered, component }) => isRecovered && component.members.every((name) => present.includes(name)),
+  );
 }
 
 /** Without a majority, only live replicas continue, with the members whose record is not newer. The others wait. */

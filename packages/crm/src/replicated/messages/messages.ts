@@ -132,6 +132,8 @@ export const Summary = Type.Object({
   cameFrom: Nullable(Type.String()),
   /** Present if it has the previous manager's state, and its peer cannot have continued alone since (`member/checkpoint`). */
   isResumed: Type.Optional(Type.Literal(true)),
+  /** Present if an operator has forced its last primary partition to continue, and no member of that has left since. */
+  isRecovered: Type.Optional(Type.Literal(true)),
   /** The last primary partition that its replica belonged to. */
   component: ComponentRecord,
   /** The node whose disk records it as the last survivor. It may continue alone when it returns. */
