@@ -137,9 +137,10 @@ function affectedWithout(
     followers(placeables, (link) => hasInfluence(link) && (link.score <= -INFINITY || isNeed(link)));
   const near = withNeeds([...dependents, ...avoiding(dependents)], hasInfluence);
   const priorityOf = (placeable: Placeable): number => ranks.get(placeable)?.servicePriority ?? 0;
-  // A resource that is down displaces those that avoid it, as in any failover.
+  // A resource that is down displaces those that avoid it, as in any failover. One that has yielded must not turn that back.
   const running = [...near].filter(({ units }) => units.some(({ currentNode }) => currentNode));
-  const outranking = avoiding(running).filter((each) => !near.has(each) && priorityOf(each) > priorityOf(decided));
+  const stays = ({ units }: Placeable) => units.some((each) => each.currentNode && !each.members[0]?.isJustStopped);
+  const outranking = avoiding(running).filter((each) => stays(each) && priorityOf(each) > priorityOf(decided));
   const heard = outranking.length === 0 ? near : withNeeds([...near, ...outranking], hasInfluence);
   // Without influence, a resource outside the service matters only to one that needs a new node.
   const canStay = unit.currentNode !== null;

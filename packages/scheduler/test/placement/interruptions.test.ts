@@ -156,6 +156,16 @@ check('a separated resource of higher priority', [
     'tool | batch shop',
   ],
   [
+    'and does not turn that move back once it has stopped',
+    {
+      ...CHAIN,
+      now: 'tool |',
+      constraints: [...CHAIN.constraints.slice(0, 2), ban('tool', 'n2'), ban('shop', 'n2')],
+      more: { justStopped: ['batch', 'shop'].map((resource) => ({ resource, node: 'n1' })) },
+    },
+    'tool | batch',
+  ],
+  [
     'unlike one of the same priority in that chain',
     { ...CHAIN, resources: ['batch', 'tool', 'shop'] },
     'tool | batch shop',
