@@ -7,7 +7,7 @@ import { selectedLanguage } from '@nyx/foundation';
 import type { Readings } from '../environment.ts';
 import type { DryRunBasis } from '../member/dry-run.ts';
 import type { QueryWorker } from '../query-worker/index.ts';
-import type { ChangeFacts } from '../query-worker/query-handlers.ts';
+import type { ChangeFacts } from '../query-worker/validation-handlers.ts';
 import type { KeptDocument } from '../replicated/state/document-revisions.ts';
 import { agentVerdicts, type ValidationPorts } from './agent-validation.ts';
 import { revisionAt } from './configuration-history.ts';

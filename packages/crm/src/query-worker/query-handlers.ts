@@ -4,15 +4,7 @@
  * They all run in the query worker thread (`serve-queries.ts`), so their arguments and results are plain data.
  */
 
-import {
-  agentsNamed,
-  checkDocument,
-  localDifferences,
-  mayFollow,
-  readValue,
-  secretsNamed,
-  type ValidationEnvironment,
-} from '@nyx/config';
+import { localDifferences, mayFollow, readValue, secretsNamed, type ValidationEnvironment } from '@nyx/config';
 import {
   changedPrimitives,
   constraintsAbout,
@@ -28,7 +20,6 @@ import {
 import { withJoiningNode, withReplacedHost } from '@nyx/config/joining';
 import { redactDocument } from '@nyx/config/redactor';
 import type {
-  CheckScope,
   CommandPlan,
   ConfigurationChange,
   ConfigurationCheck,
@@ -58,6 +49,7 @@ import { heldActionSentences } from '../member/held-actions.ts';
 import { statePredictor } from '../member/state-predictor.ts';
 import { configurationOf } from '../replicated/apply/commands/changes.ts';
 import { explainDeferred } from './deferred-resources.ts';
+import { type ChangeFacts, validationHandlers } from './validation-handlers.ts';
 
 /** Successive queries are about the same few configurations, but rarely about the same plans. */
 const readings = new Readings();
@@ -157,20 +149,11 @@ function explainAbsence(
   }
 }
 
-/** The part of the validation environment that the main thread collects for each change. */
-export type ChangeFacts = Pick<ValidationEnvironment, 'agents' | 'previous' | 'addressesOfNodes'>;
-
 /** Returns the query handlers by name. `surroundings` describes this host, except for its agents. */
 export const queryHandlers = (surroundings: Omit<ValidationEnvironment, 'agents'>) => {
-  const { files: _, ...withoutFiles } = surroundings;
-  const check = (document: string, origin: string, facts: ChangeFacts, scope?: CheckScope) =>
-    checkDocument(document, origin, { ...(scope === 'document' ? withoutFiles : surroundings), ...facts });
+  const validation = validationHandlers(surroundings);
   return {
-    agentsNamed,
-    check,
-    /** Validates the configuration without the checks that depend on this host. */
-    checkAlone: (document: string, origin: string, previous?: string): ConfigurationCheck =>
-      checkDocument(document, origin, { previous }),
+    ...validation,
     /** The digest by which configurations are compared, or an empty string if the configuration is invalid. */
     digestOf: (document: string): string => {
       const reading = readDocument(document, '');
@@ -183,7 +166,7 @@ export const queryHandlers = (surroundings: Omit<ValidationEnvironment, 'agents'
     },
     /** `written` still has the version comment, so that the line numbers of errors are those of the client's file. */
     plan: (basis: DryRunBasis, change: ConfigurationChange, written: string, facts: ChangeFacts) =>
-      planOf(basis, change, check(written, change.origin, facts, 'host')),
+      planOf(basis, change, validation.check(written, change.origin, facts, 'host')),
     changedHere,
     planCommand,
     editableEntries,

@@ -4,7 +4,8 @@ import { parentPort } from 'node:worker_threads';
 import type { ValidationEnvironment } from '@nyx/config';
 import { assert, isNyxError, type MessageLanguage, type NyxErrorCode, type NyxErrorData } from '@nyx/foundation';
 import { inLanguage } from '@nyx/foundation/language';
-import { type QueryName, queryHandlers } from './query-handlers.ts';
+import type { QueryHandlers, QueryName } from './query-handlers.ts';
+import { validationHandlers } from './validation-handlers.ts';
 
 /** The maximum size of a result, in characters of JSON. The main thread has to receive and serialize it. */
 const ANSWER_MAX = 16 * 1024 * 1024;
@@ -37,10 +38,10 @@ export type AnswerMessage =
 export function serveQueries(surroundings: Omit<ValidationEnvironment, 'agents'>): void {
   assert(parentPort !== null, 'the query worker must run in a worker thread');
   const port = parentPort;
-  const advice = queryHandlers(surroundings);
+  let handlers: Partial<QueryHandlers> = validationHandlers(surroundings);
   const answerTo = ({ question, about }: QueryMessage): AnswerMessage => {
     try {
-      const answer = (advice[question] as (...about: readonly unknown[]) => unknown)(...about);
+      const answer = (handlers[question] as (...about: readonly unknown[]) => unknown)(...about);
       return JSON.stringify(answer).length > ANSWER_MAX ? { type: 'too-long' } : { type: 'answer', answer };
     } catch (error) {
       if (!isNyxError(error)) throw error;
@@ -49,7 +50,9 @@ export function serveQueries(surroundings: Omit<ValidationEnvironment, 'agents'>
     }
   };
   port.postMessage({ type: 'ready', thread: readlinkSync('/proc/thread-self') } satisfies ReadyMessage);
-  port.on('message', (message: QueryMessage) =>
-    port.postMessage(inLanguage(message.language, () => answerTo(message))),
-  );
+  port.on('message', async (message: QueryMessage) => {
+    // The other handlers take longer to load than a validation takes. The parent sends no query before this one is answered.
+    if (!handlers[message.question]) handlers = (await import('./query-handlers.ts')).queryHandlers(surroundings);
+    port.postMessage(inLanguage(message.language, () => answerTo(message)));
+  });
 }

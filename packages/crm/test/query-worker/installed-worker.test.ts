@@ -17,7 +17,10 @@ it('an installed manager can start its query worker', { timeout: 300_000 }, asyn
       /new URL\("([^"]*nyx-query-worker[^"]*)", import\.meta\.url\)/.exec(readFileSync(manager, 'utf8')) ?? [];
     const queryWorker = new QueryWorker(new URL(program, pathToFileURL(manager)));
     const check = await queryWorker.ask('a test', 'check', () => ['colour: blue', 'nyx.yaml', {}]);
+    // The thread loads the code of this query only on demand.
+    const digest = await queryWorker.ask('a test', 'digestOf', () => ['colour: blue']);
     queryWorker.close();
+    expect(digest).toBe('');
     expect(check.problems.map(({ code }) => code)).toContain('NYX_CONFIG_UNKNOWN_KEY');
   } finally {
     rmSync(destination, { recursive: true, force: true });
