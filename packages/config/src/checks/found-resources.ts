@@ -1,5 +1,6 @@
 /** Resource lookups in a configuration that may be only partly valid. Shared by several checks. */
 
+import { memoized } from '@nyx/foundation';
 import type { Path } from '../document/places.ts';
 import type { PartialDocument } from '../schema/document-schema.ts';
 import { readEntriesOf, readItems } from './check-context.ts';
@@ -20,9 +21,9 @@ export interface FoundPrimitive {
   readonly clone: PartialClone | null;
 }
 
-/** Returns all primitives, including group members and cloned primitives. */
-export function readPrimitives(document: PartialDocument): readonly FoundPrimitive[] {
-  return readEntriesOf(document.resources).flatMap(([id, resource]): readonly FoundPrimitive[] => {
+/** Returns all primitives, including group members and cloned primitives. Most checks need them. */
+export const readPrimitives = memoized((document: PartialDocument): readonly FoundPrimitive[] =>
+  readEntriesOf(document.resources).flatMap(([id, resource]): readonly FoundPrimitive[] => {
     const path = ['resources', id];
     const clone = isCloneEntry(resource) ? resource : null;
     if (isGroup(resource)) {
@@ -31,8 +32,8 @@ export function readPrimitives(document: PartialDocument): readonly FoundPrimiti
     }
     if (clone === null) return [{ path, primitive: resource as PartialPrimitive, clone }];
     return clone.primitive ? [{ path: [...path, 'primitive'], primitive: clone.primitive, clone }] : [];
-  });
-}
+  }),
+);
 
 /** Returns all resource IDs, including those of group members and of resources that could not be parsed. */
 export function resourceIds(document: PartialDocument): readonly string[] {
