@@ -20,7 +20,7 @@ import type { Result, Unfencing } from '../replicated/messages/messages.ts';
 import type { Replica } from '../replicated/replica.ts';
 import { type ClusterState, findNode } from '../replicated/state/cluster-state.ts';
 import type { OperationInFlight } from '../replicated/state/instance.ts';
-import { instanceHistory, operationsInFlight } from '../replicated/state/instance-queries.ts';
+import { instanceHistory, operationsOf } from '../replicated/state/instance-queries.ts';
 import { AttributeHandler } from './attribute-handler.ts';
 import { FenceAgentRuns } from './fencing/agent-runs.ts';
 import { HolderWatch } from './fencing/holder-watch.ts';
@@ -230,7 +230,7 @@ export class LocalWorkHandler {
    * later.
    */
   #digestOf(replica: Replica, operationId: string, resource: string): string | null {
-    const inFlight = operationsInFlight(replica.state).find((operation) => operation.operationId === operationId);
+    const inFlight = operationsOf(replica.state, [resource]).find((operation) => operation.operationId === operationId);
     if (inFlight) return inFlight.digest;
     const record = instanceHistory(replica.state, resource, this.#self).find((entry) => entry.id === operationId);
     return record?.digests ? JSON.stringify(record.digests) : null;

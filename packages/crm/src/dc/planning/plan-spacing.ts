@@ -8,9 +8,10 @@
  */
 import { placedPrimitives, primitiveOf } from '@nyx/config';
 import type { Effects } from '../../effects.ts';
-import type { Dispatch } from '../../replicated/messages/messages.ts';
+import type { Dispatch, DispatchedOperation } from '../../replicated/messages/messages.ts';
 import type { ClusterState, ConfiguredState } from '../../replicated/state/cluster-state.ts';
-import { operationsInFlight, operationsOnOnlineNodes } from '../../replicated/state/instance-queries.ts';
+import { findInstance } from '../../replicated/state/instance.ts';
+import { operationsOnOnlineNodes } from '../../replicated/state/instance-queries.ts';
 
 const TIMER = 'controller/plan-spacing';
 /** With fewer resources, a plan takes less time than an agent. */
@@ -18,9 +19,14 @@ const RESOURCES_MIN = 50;
 /** Several times the cost of a plan. */
 const GAP_PER_RESOURCE_MS = 1;
 
+type Awaited = Pick<DispatchedOperation, 'operationId' | 'resource' | 'node'>;
+
+const isInFlight = (state: ClusterState, { operationId, resource, node }: Awaited): boolean =>
+  findInstance(state, resource, node)?.pending.some((each) => each.operationId === operationId) ?? false;
+
 export class PlanSpacing {
-  /** The ids of the operations after the last plan, for each node and priority. Empty outside a gap. */
-  #work: readonly (readonly string[])[] = [];
+  /** The operations after the last plan, for each node and priority. Empty outside a gap. */
+  #work: readonly (readonly Awaited[])[] = [];
   #isPlanHeld = false;
 
   /** Begins the gap after a plan, which has made `dispatch`. */
@@ -36,7 +42,7 @@ export class PlanSpacing {
     this.#work = [...batches.values()].map((operations) => {
       // The next starts must not wait for the first monitors of the previous ones.
       const others = operations.filter(({ kind }) => kind !== 'monitor');
-      return (others.length > 0 ? others : operations).map(({ operationId }) => operationId);
+      return others.length > 0 ? others : operations;
     });
     if (batches.size > 0) effects.timers.push({ type: 'arm', id: TIMER, delayMs: GAP_PER_RESOURCE_MS * resources });
   }
@@ -44,8 +50,8 @@ export class PlanSpacing {
   /** Whether a due plan has to wait. */
   holdsPlan(state: ClusterState, effects: Effects): boolean {
     if (this.#work.length === 0) return false;
-    const inFlight = new Set(operationsInFlight(state).map(({ operationId }) => operationId));
-    this.#isPlanHeld = this.#work.every((ids) => ids.some((id) => inFlight.has(id)));
+    // This runs after each result. The last operation of a batch usually ends last, so the search begins there.
+    this.#isPlanHeld = this.#work.every((batch) => batch.findLast((each) => isInFlight(state, each)) !== undefined);
     if (!this.#isPlanHeld) this.end(effects);
     return this.#isPlanHeld;
   }

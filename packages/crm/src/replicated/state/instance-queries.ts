@@ -134,9 +134,11 @@ export function mayRunSomething(
   configuration: ClusterConfiguration | null,
   node: string,
 ): boolean {
-  const instances = instancesOn(state, node);
-  if (!configuration || instances.some((instance) => mayRun(instance) || instance.pending.length > 0)) return true;
+  // This runs after every message, and the first record of a node that runs resources usually decides it.
+  const isActive = (each: Instance): boolean => each.node === node && (mayRun(each) || each.pending.length > 0);
+  if (!configuration || state.instances.some(isActive)) return true;
   if (operationsInFlight(state).some(({ migration }) => migration?.target === node)) return true;
+  const instances = instancesOn(state, node);
   const stopped = new Set(instances.filter((instance) => instance.state === 'stopped').map(({ resource }) => resource));
   return instanceNames(configuration).some((resource) => !stopped.has(resource));
 }
