@@ -47,6 +47,15 @@ interface Answer {
   readonly keptIn?: string | null;
 }
 
+interface Comparison {
+  readonly paths: readonly string[];
+  readonly absentPaths: readonly string[];
+  readonly differences: readonly FileDifference[];
+  readonly failures: readonly NodeProblem[];
+  /** The nodes that have answered. */
+  readonly nodes: readonly string[];
+}
+
 export interface SharedFilesOptions {
   readonly node: string;
   readonly configuration: () => ClusterConfiguration;
@@ -72,6 +81,12 @@ const withDataOf = (tree: FileTree, paths: readonly string[]): FileTree =>
 
 const only = (tree: FileTree, paths: readonly string[]): FileTree =>
   Object.fromEntries(Object.entries(tree).filter(([path]) => paths.includes(path)));
+
+const problemsOf = (node: string, { paths, absentPaths, differences, failures }: Comparison): NodeProblem[] => [
+  ...failures,
+  ...absentPaths.map((path) => absentProblem(node, path)),
+  ...differenceProblems(node, paths, differences),
+];
 
 export class SharedFiles {
   readonly #options: SharedFilesOptions;
@@ -104,13 +119,7 @@ export class SharedFiles {
 
   /** Returns the problems that the files have now, whether or not they have lasted. Never rejects. */
   async problems(): Promise<readonly NodeProblem[]> {
-    const { paths, differences, failures, absentPaths } = await this.#look();
-    const { node } = this.#options;
-    return [
-      ...failures,
-      ...absentPaths.map((path) => absentProblem(node, path)),
-      ...differenceProblems(node, paths, differences),
-    ];
+    return problemsOf(this.#options.node, await this.#look());
   }
 
   async compare(): Promise<FileComparison> {
@@ -175,7 +184,7 @@ export class SharedFiles {
     return answers;
   }
 
-  async #look(dataOf: readonly string[] = []) {
+  async #look(dataOf: readonly string[] = []): Promise<Comparison> {
     const { node, configuration } = this.#options;
     const paths = sharedPaths(configuration());
     const answers =
@@ -207,11 +216,11 @@ export class SharedFiles {
       return onProblems([]);
     }
     this.noteChange(EVERY_MS);
-    const { paths, differences, failures, nodes, absentPaths } = await this.#look();
+    const found = await this.#look();
+    const { paths, differences, nodes } = found;
     const { lasting, comparison } = lastingDifferences(this.#last, JSON.stringify([nodes, paths]), differences);
     this.#last = comparison;
-    const absent = absentPaths.map((path) => absentProblem(node, path));
-    if (this.#survey.isFirst) onProblems([...failures, ...absent, ...differenceProblems(node, paths, lasting)]);
+    if (this.#survey.isFirst) onProblems(problemsOf(node, { ...found, differences: lasting }));
   }
 
   #read(paths: readonly string[]): Promise<FileTree> {
