@@ -20,8 +20,10 @@ while (my $client = $server->accept) {
   print $client "HTTP/1.0 204 Stored\r\n\r\n";
 }`;
 
-const BUILD_IMAGE = `apt-get install --no-install-recommends wget
-  tar -ch /server /usr/lib/*/perl-base $(ldd /usr/bin/perl /usr/bin/wget | grep -o '/[^ :]*' | sort -u) |
+/** Small images have BusyBox, whose programs accept fewer options than GNU's. */
+const BUILD_IMAGE = `apt-get install --no-install-recommends busybox
+  for name in timeout wget; do install -D /bin/busybox /image/bin/$name; done
+  tar -ch -C /image bin /server /usr/lib/*/perl-base $(ldd /usr/bin/perl /bin/busybox | grep -o '/[^ :]*' | sort -u) |
   docker import --change 'CMD ["/usr/bin/perl", "/server"]' - app:1.0`;
 
 /** The hosts cannot change kernel settings, and their disks are overlays already. */
