@@ -70,6 +70,7 @@ const clusterOf = (hosts: Pair<Guest>): Cluster<Guest> => ({
   hosts,
   deadlineMs: DEADLINE_MS,
   get: (guest, path) => guest.api(path),
+  post: (guest, path) => guest.api(path, 'POST'),
   async reboot(guest) {
     await guest.run('systemctl reboot');
     await eventually(`${guest.name} shuts down`, async () => !guest.isRunning);

@@ -65,6 +65,13 @@ export function startOnSharedDisk(site: HostSite): Promise<Cluster<SystemdHost>>
 export const copyBundles = (installed = inject('installed')): string => `set -e; cd '${installed}/../..'
   cp -r usr/lib usr/sbin /usr; cp -r lib/systemd /lib/; sed -i "s#'$PWD'##g" /usr/sbin/nyxd /usr/sbin/nyxctl`;
 
+async function request<Answer>(host: SystemdHost, method: string, path: string): Promise<Answer | null> {
+  const { status, stdout } = await host.run(
+    `curl -sf -X ${method} --unix-socket /run/nyx/api.sock 'http://nyx/api/v1/${path}'`,
+  );
+  return status === 0 ? JSON.parse(stdout) : null;
+}
+
 /**
  * `resources` is appended to the configuration. Each host runs the commands `prepare` before Nyx starts. `protect` runs on
  * the booted hosts, and returns the sections that take the place of the fence devices.
@@ -93,10 +100,8 @@ export async function startOnHosts(
   return {
     hosts: [site.first, site.second],
     deadlineMs: DEADLINE_MS,
-    async get(host, path) {
-      const { status, stdout } = await host.run(`curl -sf --unix-socket /run/nyx/api.sock 'http://nyx/api/v1/${path}'`);
-      return status === 0 ? JSON.parse(stdout) : null;
-    },
+    get: (host, path) => request(host, 'GET', path),
+    post: (host, path) => request(host, 'POST', path),
     async reboot(host) {
       await host.run(`touch ${HOLD} /run/old-boot; systemctl reboot`);
       await host.until('test ! -e /run/old-boot');

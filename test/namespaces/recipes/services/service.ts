@@ -3,7 +3,7 @@
  * the host. It works on hosts with systemd and on guests, and throws at the first failed check.
  */
 import assert from 'node:assert/strict';
-import type { Examination, HostFinding, JournalEntry, StatusView } from '@nyx/contract';
+import type { Examination, HostFinding, JournalEntry, StandbyCheck, StatusView } from '@nyx/contract';
 import { parse, stringify } from 'yaml';
 import { waitFor } from '../../../../tools/lab/deadline.ts';
 import { commandLinesIn } from '../../../documentation/command-lines.ts';
@@ -12,6 +12,8 @@ import type { Recipe } from '../../support/recipes.ts';
 const POLL_MS = 1000;
 /** A move can take minutes in guests on a busy machine. */
 const LONG_TIMEOUT = '--timeout 7min';
+/** The agents of these recipes for which a standby has a check. */
+const CHECKED_AGENTS = /^systemd:|:(?:Filesystem|IPaddr2)$/;
 
 export interface Host {
   readonly name: string;
@@ -25,6 +27,8 @@ export interface Cluster<H extends Host> {
   readonly deadlineMs: number;
   /** Returns the answer of the host's API, or `null`. */
   get<Answer>(host: H, path: string): Promise<Answer | null>;
+  /** Sends a request without a body, and answers like {@link get}. */
+  post<Answer>(host: H, path: string): Promise<Answer | null>;
   /** Shuts the host down for a reboot. It may stay off until {@link boot}. */
   reboot(host: H): Promise<void>;
   boot(host: H): Promise<void>;
@@ -118,6 +122,35 @@ export async function expectReadyStandby(host: Host): Promise<void> {
   assert.deepEqual(findings.filter(isOfStandby), []);
 }
 
+/**
+ * Fails unless `idle` passes the check of each resource on `active`, and the status has no problem.
+ * `nyxctl doctor` alone would also find nothing if no check had run.
+ */
+async function expectCheckedStandby<H extends Host>(cluster: Cluster<H>, active: H, idle: H): Promise<void> {
+  const { resources } = await untilStatus(cluster, active, `${idle.name} can take over`, isRedundant);
+  const expected = resources.filter(({ node, agent }) => node === active.name && CHECKED_AGENTS.test(agent));
+  let checks: readonly StandbyCheck[] = [];
+  // On a busy machine, a check can time out.
+  const haveAllPassed = async (): Promise<boolean> => {
+    checks = (await cluster.post<{ checks: StandbyCheck[] }>(active, 'checks'))?.checks ?? [];
+    assert.deepEqual(
+      checks.filter(({ result }) => result === 'failed'),
+      [],
+    );
+    return expected.every(({ id }) => checks.some(({ resource, result }) => resource === id && result === 'passed'));
+  };
+  await waitFor(
+    `the checks of ${idle.name}`,
+    cluster.deadlineMs,
+    haveAllPassed,
+    async () => stringify(checks),
+    POLL_MS,
+  );
+  await expectReadyStandby(active);
+  await untilStatus(cluster, active, 'a status without problems', ({ verdict }) => verdict.problems.length === 0);
+  cluster.report(`${idle.name} has checked ${checks.map(({ resource }) => resource).join(', ')}, and gets no warning`);
+}
+
 export async function testService<H extends Host>(cluster: Cluster<H>, page: Recipe, service: Service): Promise<void> {
   const { hosts } = cluster;
   const initial = await untilStatus(
@@ -164,16 +197,17 @@ export async function testService<H extends Host>(cluster: Cluster<H>, page: Rec
   await addResources(first, await first.must('nyxctl config show'), page.documents.join(''));
   await service.startClient?.(page);
   await check('the setup', first);
+  await expectCheckedStandby(cluster, first, second);
   await first.must(`${commandLinesIn(page.text).join(' && ')} ${LONG_TIMEOUT}`);
   await check('a switchover', second);
-  await untilStatus(cluster, first, `${first.name} can take over`, isRedundant);
+  await expectCheckedStandby(cluster, second, first);
   await cluster.reboot(second);
   await check('a reboot', first);
   await checkReturn(second, first);
   await first.powerOff();
   await check('a power cut', second, first);
   await checkReturn(first, second);
-  await expectReadyStandby(second);
+  await expectCheckedStandby(cluster, second, first);
   await service.finish(second, first);
   const warnings = await second.must('nyxctl config show >/run/now.yaml && nyxctl config check /run/now.yaml 2>&1');
   assert.doesNotMatch(warnings, /NYX_CONFIG_/);
