@@ -11,6 +11,7 @@ import {
 import { eventually, report } from './findings.ts';
 import { ignoredSenders } from './observers.ts';
 import { powerOnByHand, rebootedAfterFencing } from './power-on.ts';
+import { withSiteOnVolume } from './site-on-volume.ts';
 import { failOver } from './time-account.ts';
 import { dataDiskTable } from './user-mode/disks.ts';
 import type { Guest } from './user-mode/guest.ts';
@@ -128,5 +129,8 @@ export const FAILOVER_TRIGGERS: Readonly<Record<string, Fault>> = {
   'heartbeat-down': { inject: partitionedWriterIsFenced, outage: true },
   'resource-broken': { inject: brokenResourceMoves, outage: true },
   'disk-error': { inject: failedDiskMovesService, outage: null },
-  standby: { inject: standbyMoves, outage: null },
+  standby: {
+    inject: (holder, other) => withSiteOnVolume(holder, other, () => standbyMoves(holder, other)),
+    outage: null,
+  },
 };

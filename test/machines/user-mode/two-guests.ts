@@ -21,6 +21,7 @@ const TOOLS = {
   ip: 'iproute2',
   ssh: 'openssh-client',
   curl: 'curl',
+  openssl: 'openssl',
   ipmi_sim: 'openipmi',
 };
 const POWER_PORT = 8000;
