@@ -52,10 +52,11 @@ const PRODUCT_PATHS = ['usr/lib/nyx', 'usr/sbin/nyxd', 'usr/sbin/nyxctl'];
 
 /**
  * Returns the path of a root disk on which root can log in with `sshKey`, and which also has the Debian `packages`. The first
- * build needs apt's mirror.
+ * build needs apt's mirror. `NYX_TEST_RELEASE` selects the release of the programs, but not of the kernel.
  */
 export function buildRootDisk(sshKey: string, packages: readonly string[]): string {
-  const name = ['user-mode', ...packages].join('+');
+  const release = process.env.NYX_TEST_RELEASE;
+  const name = ['user-mode', ...(release ? [release] : []), ...packages].join('+');
   const [debian, disk] = [join(CACHE, `${name}-root`), join(CACHE, `${name}.ext4`)];
   const files = { ...FILES, 'root/.ssh/authorized_keys': readFileSync(`${sshKey}.pub`, 'utf8') };
   once(disk, JSON.stringify([readFileSync(UNPACK_DEBIAN, 'utf8'), readdirSync(MODULES), files, PRODUCT_PATHS]), () => {
