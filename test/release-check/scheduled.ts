@@ -177,6 +177,7 @@ const BENCHMARKS = check('bench', 'the benchmarks, or code that affects speed or
   step('cost', 1, 'pnpm bench cost --seconds 5 --warm-up 5'),
   step('scale-nodes', 1, 'pnpm bench scale --nodes 5'),
   step('scale-resources', 1, 'pnpm bench scale --resources 10'),
+  step('commands', 3, 'pnpm bench commands --resources 10 --runs 1'),
   step('membership', 5, 'pnpm bench membership --quick --deaths 1 --seconds 5 --nodes 2,3 --bytes 1024'),
   step('scheduler', 1, 'pnpm bench scheduler --only 4x125'),
 ]);

@@ -3,6 +3,7 @@ import { nodesConfiguration } from '../lab/cluster-files.ts';
 
 export const [ACTIVE, STANDBY] = ['nyx-primary', 'nyx-secondary'];
 export const NODES = { nodes: 2, fencingTakesSeconds: 0 };
+export const DUMMY = '{ agent: ocf:heartbeat:Dummy, operations: { monitor: { interval: 60s } } }';
 
 export const dummiesOf = (count: number): string[] => Array.from({ length: count }, (_, index) => `dummy-${index + 1}`);
 
@@ -11,7 +12,7 @@ export function configurationOf(count: number): string {
   const names = dummiesOf(count);
   return [
     `${nodesConfiguration(NODES)}resources:`,
-    ...names.map((name) => `  ${name}: { agent: ocf:heartbeat:Dummy, operations: { monitor: { interval: 60s } } }`),
+    ...names.map((name) => `  ${name}: ${DUMMY}`),
     'constraints:',
     ...names.map((name) => `  - { locate: ${name}, prefer: ${ACTIVE}, score: 1000 }`),
     '',

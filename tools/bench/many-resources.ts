@@ -8,7 +8,7 @@ import { bringUp } from '../lab/bring-up.ts';
 import { waitFor } from '../lab/deadline.ts';
 import type { Lab } from '../lab/lab-client.ts';
 import { withOwnLab } from '../lab/ownership.ts';
-import { BEGIN_COROSYNC, pacemakerFiles } from '../lab/pacemaker.ts';
+import { BEGIN_COROSYNC, type PacemakerFiles, pacemakerFiles } from '../lab/pacemaker.ts';
 import { ACTIVE, configurationOf, dummiesOf, NODES, STANDBY } from './dummy-cluster.ts';
 import { type Daemon, outputOn, PROCESSES, usageOf } from './process-usage.ts';
 import { spreadOf } from './statistics.ts';
@@ -19,7 +19,7 @@ const LOOK_EVERY_MS = 1_000;
 const STATUS_CALLS = 5;
 const SCRIPT = '/run/product';
 /** Each node waits for the script that starts the product, so that the start has a known time. */
-const SERVICE = `sh -c 'until [ -e ${SCRIPT} ]; do sleep 0.02; done; exec sh ${SCRIPT}'`;
+export const SERVICE = `sh -c 'until [ -e ${SCRIPT} ]; do sleep 0.02; done; exec sh ${SCRIPT}'`;
 
 interface Product {
   readonly daemon: Daemon;
@@ -33,7 +33,11 @@ interface Product {
 const until = <Result>(what: string, look: () => Promise<Result | false>): Promise<Result> =>
   waitFor(what, DEADLINE_MS, look, () => '', LOOK_EVERY_MS);
 
-const PRODUCTS = {
+/** The CIB is too large for an argument of a program. Neither file contains a single quote. */
+export const pacemakerScript = ({ corosync, cib }: PacemakerFiles): string =>
+  `set -- '${corosync}' '${cib}'\n${BEGIN_COROSYNC}exec pacemakerd >/var/log/pacemaker/output 2>&1\n`;
+
+export const PRODUCTS = {
   nyx: {
     daemon: 'manager',
     startScript: () => 'exec nyxd',
@@ -43,11 +47,8 @@ const PRODUCTS = {
   },
   pacemaker: {
     daemon: 'pacemaker',
-    startScript(resources) {
-      // The CIB is too large for an argument of a program. Neither file contains a single quote.
-      const { corosync, cib } = pacemakerFiles({ nodes: NODES.nodes, fencing: true, dummies: dummiesOf(resources) });
-      return `set -- '${corosync}' '${cib}'\n${BEGIN_COROSYNC}exec pacemakerd >/var/log/pacemaker/output 2>&1\n`;
-    },
+    startScript: (resources) =>
+      pacemakerScript(pacemakerFiles({ nodes: NODES.nodes, fencing: true, dummies: dummiesOf(resources) })),
     status: 'crm_mon --one-shot',
     addResource: `cibadmin --create --scope resources --xml-text '<primitive id="added" class="ocf" provider="heartbeat" type="Dummy"/>'`,
     settle: (lab, node) =>
@@ -61,7 +62,7 @@ const PRODUCTS = {
 export type ProductName = keyof typeof PRODUCTS;
 
 /** Waits until `count` resources run on the nodes together. Returns the wall-clock time of the last start. */
-async function untilStarted(lab: Lab, nodes: readonly string[], count: number): Promise<number> {
+export async function untilStarted(lab: Lab, nodes: readonly string[], count: number): Promise<number> {
   const script = "find /run/resource-agents -name 'Dummy-*.state' -printf '%T@\\n' 2>/dev/null || true";
   const timesMs = await until(`${count} resources to start`, async () => {
     const lines = (await Promise.all(nodes.map((node) => outputOn(lab, node, script)))).join('').split('\n');
@@ -104,12 +105,19 @@ async function watchNyx(lab: Lab) {
   };
 }
 
+/** Runs `script` on both nodes of a lab whose service is {@link SERVICE}. Returns the wall-clock time of its start. */
+export async function startProduct(lab: Lab, script: string): Promise<number> {
+  const both = [ACTIVE, STANDBY];
+  for (const node of both) await outputOn(lab, node, `cat >${SCRIPT}.new`, script);
+  const beganMs = Date.now();
+  await Promise.all(both.map((node) => outputOn(lab, node, `mv ${SCRIPT}.new ${SCRIPT}`)));
+  return beganMs;
+}
+
 async function measureIn(lab: Lab, name: ProductName, resources: number) {
   const product: Product = PRODUCTS[name];
   const both = [ACTIVE, STANDBY];
-  for (const node of both) await outputOn(lab, node, `cat >${SCRIPT}.new`, product.startScript(resources));
-  const beganMs = Date.now();
-  await Promise.all(both.map((node) => outputOn(lab, node, `mv ${SCRIPT}.new ${SCRIPT}`)));
+  const beganMs = await startProduct(lab, product.startScript(resources));
   const nyx = name === 'nyx' ? await watchNyx(lab) : null;
   const startMs = (await untilStarted(lab, [ACTIVE], resources)) - beganMs;
   await product.settle(lab, ACTIVE);

@@ -15,9 +15,11 @@ export interface PacemakerOptions {
   readonly dummies?: readonly string[];
   /** Runs a group of these {@link primitive}s instead of the lab's service. */
   readonly group?: readonly string[];
+  /** Runs these elements of the CIB instead of the lab's service. */
+  readonly xml?: { readonly resources: readonly string[]; readonly constraints: readonly string[] };
 }
 
-interface PacemakerFiles {
+export interface PacemakerFiles {
   /** The contents of /etc/corosync/corosync.conf. */
   readonly corosync: string;
   /** The cluster's initial CIB. */
@@ -66,21 +68,21 @@ const SERVICE_GROUP = `<group id="web">
   ${primitive('server', 'nginx', '1s', { configfile: '/etc/nyx-lab/nginx.conf' })}
 </group>`;
 
-function cibOf({ nodes, fencing, ipmi, dummies, group }: PacemakerOptions): string {
+function cibOf({ nodes, fencing, ipmi, dummies, group, xml }: PacemakerOptions): string {
   const deviceOf = ({ name, id }: Machine): string =>
     ipmi
       ? fenceDevice(name, 'fence_ipmilan', ipmiParametersOf(id))
       : fenceDevice(name, 'fence_nyx_lab', { plug: name });
   const members = machinesOf(nodes).filter(({ kind }) => kind === 'node');
   const service = group ? `<group id="web">${group.join('')}</group>` : SERVICE_GROUP;
-  const resources = dummies?.map((id) => primitive(id, 'Dummy', '60s', {})).join('') ?? service;
+  const resources = (xml?.resources ?? dummies?.map((id) => primitive(id, 'Dummy', '60s', {})))?.join('') ?? service;
   const locations = (dummies ?? []).map(
     (id) => `<rsc_location id="${id}-place" rsc="${id}" node="${members[0]?.name}" score="1000"/>`,
   );
   return cibWith(
     fencing,
     `${fencing ? members.map(deviceOf).join('') : ''}${resources}`,
-    `${fencing ? members.map(({ name }) => notOnItself(name)).join('') : ''}${locations.join('')}`,
+    `${fencing ? members.map(({ name }) => notOnItself(name)).join('') : ''}${(xml?.constraints ?? locations).join('')}`,
   );
 }
 

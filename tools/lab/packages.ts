@@ -59,6 +59,10 @@ const IPMI: readonly Need[] = [
   { package: 'openipmi', programs: ['ipmi_sim'] },
 ];
 
+export const CHROMIUM: Need = { package: 'chromium', programs: ['chromium'] };
+export const PCS: Need = { package: 'pcs', programs: ['pcs'] };
+export const GNU_TIME: Need = { package: 'time', programs: ['/usr/bin/time'] };
+
 /** Additional software that the tests need. See docs/guides/recipes.md. */
 const SOFTWARE: readonly Need[] = [
   { package: 'redis-server', programs: ['redis-server', 'redis-cli'] },
@@ -92,7 +96,7 @@ const SOFTWARE: readonly Need[] = [
   { package: 'ansible-lint', programs: ['ansible-lint'] },
   { package: 'openssh-client', programs: ['ssh', 'ssh-keygen'] },
   // For the web console tests.
-  { package: 'chromium', programs: ['chromium'] },
+  CHROMIUM,
   // For checking the metrics and alert rules.
   { package: IS_DEBIAN_12 ? 'prometheus' : 'promtool', programs: ['promtool'] },
   // For checking the model of the witness.
@@ -145,8 +149,8 @@ export function findProgram(name: string): string | null {
  * Returns the required Debian packages that are not installed, in a fixed order. `software` adds the packages for the
  * tests, and `peers` those for the benchmark.
  */
-export function missingPackages(software = false, peers = false): readonly string[] {
-  return [...new Set([...NEEDS, ...(software ? SOFTWARE : []), ...(peers ? PEERS : [])])]
+export function missingPackages(software = false, peers = false, more: readonly Need[] = []): readonly string[] {
+  return [...new Set([...NEEDS, ...(software ? SOFTWARE : []), ...(peers ? PEERS : []), ...more])]
     .filter(({ programs }) => programs.some((program) => findProgram(program) === null))
     .map((need) => need.package);
 }
@@ -173,8 +177,12 @@ export function missingPackagesError(packages: readonly string[]): NyxError {
  * installs missing packages, after a prompt if `ask` is set and there is a terminal. Otherwise rejects with
  * NYX_LAB_MISSING_PACKAGES, whose remedy is the install command. Writes only to stderr.
  */
-export async function requirePackages(options: { readonly ask: boolean; readonly peers?: boolean }): Promise<void> {
-  const missing = missingPackages(false, options.peers);
+export async function requirePackages(options: {
+  readonly ask: boolean;
+  readonly peers?: boolean;
+  readonly more?: readonly Need[];
+}): Promise<void> {
+  const missing = missingPackages(false, options.peers, options.more);
   if (missing.length === 0) return;
   if (process.getuid?.() !== 0 || findProgram('apt-get') === null) throw missingPackagesError(missing);
   process.stderr.write(`The lab needs these Debian packages: ${missing.join(' ')}\n`);

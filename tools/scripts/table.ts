@@ -92,6 +92,7 @@ export const SCRIPTS: Readonly<Record<string, Script>> = {
       databases: program('How long writes pause, beside Patroni', 'test/namespaces/bench/databases.ts'),
       cost: program('Idle CPU and memory', 'tools/bench/cost.ts'),
       scale: program('Many nodes, or many resources', 'tools/bench/scale.ts'),
+      commands: program('Everyday commands and the console, beside pcs', 'tools/bench/commands.ts'),
       flood: withOwnHelp('A flood of packets', 'tools/bench/flood.ts'),
       hostile: withOwnHelp('Hostile clients of the API', 'tools/bench/hostile.ts'),
       membership: program('The ring and Corosync', 'packages/membership/bench/membership.ts'),

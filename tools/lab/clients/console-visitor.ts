@@ -1,8 +1,8 @@
 /** Drives the web console in a real browser, which connects through the lab's client machine. */
 import { AxeBuilder } from '@axe-core/playwright';
 import { type Browser, type BrowserContext, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
-import type { ClusterSession } from '../cluster-session.ts';
 import { DEADLINE_MS, waitFor } from '../deadline.ts';
+import type { Lab } from '../lab-client.ts';
 import { findProgram } from '../packages.ts';
 
 /** Chromium flags that stop the browser from contacting outside servers. */
@@ -44,7 +44,8 @@ const BROKEN_WORDS = String.raw`(() => {
 export const goTo = (page: Page, place: string): Promise<unknown> => page.goto(new URL(place, page.url()).href);
 
 export class Visitor {
-  readonly #session: ClusterSession;
+  readonly #lab: Lab;
+  readonly #watchesMarks: boolean;
   readonly #browser: Browser;
   readonly #leave = new AbortController();
   readonly #urls = new Map<string, string>();
@@ -53,21 +54,27 @@ export class Visitor {
   /** Errors reported by the pages, including Content Security Policy violations. */
   readonly complaints: string[] = [];
 
-  private constructor(session: ClusterSession, browser: Browser) {
-    this.#session = session;
+  private constructor(lab: Lab, browser: Browser, watchesMarks: boolean) {
+    this.#lab = lab;
+    this.#watchesMarks = watchesMarks;
     this.#browser = browser;
   }
 
-  static async begin(session: ClusterSession): Promise<Visitor> {
+  /** Watching for marks serializes the page after each change, so a benchmark turns it off. */
+  static async begin({ lab }: { readonly lab: Lab }, { watchesMarks = true } = {}): Promise<Visitor> {
     const executablePath = findProgram('chromium');
     if (executablePath === null)
       throw new Error('Chromium is not installed. Run: pnpm lab packages --install --software');
-    return new Visitor(session, await chromium.launch({ executablePath, args: [...QUIET, DISABLED_FEATURES] }));
+    return new Visitor(
+      lab,
+      await chromium.launch({ executablePath, args: [...QUIET, DISABLED_FEATURES] }),
+      watchesMarks,
+    );
   }
 
   /** Returns the URL at which this browser can reach the node's console. */
   async urlOf(node: string): Promise<string> {
-    const url = this.#urls.get(node) ?? (await this.#session.lab.consoleUrl(node, this.#leave.signal));
+    const url = this.#urls.get(node) ?? (await this.#lab.consoleUrl(node, this.#leave.signal));
     this.#urls.set(node, url);
     return url;
   }
@@ -78,7 +85,7 @@ export class Visitor {
     const context = await this.#browser.newContext({ ignoreHTTPSErrors: true, viewport, ...options });
     context.setDefaultTimeout(PAGE_TIMEOUT_MS);
     await context.exposeFunction('reportMark', (text: string) => void this.#marks.add(text));
-    await context.addInitScript(WATCH_MARKS);
+    if (this.#watchesMarks) await context.addInitScript(WATCH_MARKS);
     return context;
   }
 
@@ -96,11 +103,11 @@ export class Visitor {
   /** Returns the sign-in link that `nyxctl console` prints on the node. */
   async #linkFrom(node: string): Promise<URL> {
     // Set the password only once, because changing it would end the existing sessions.
-    if (!this.#hasUser) await this.#session.lab.exec(node, ['nyxctl', 'user', 'add'], `${PASSWORD}\n`);
+    if (!this.#hasUser) await this.#lab.exec(node, ['nyxctl', 'user', 'add'], `${PASSWORD}\n`);
     this.#hasUser = true;
     // A node can run services before its HTTPS port is open.
     const url = await waitFor(`a sign-in link from ${node}`, DEADLINE_MS, async () => {
-      const { stdout } = await this.#session.nyxctl(node, 'console', '--json');
+      const { stdout } = await this.#lab.exec(node, ['nyxctl', 'console', '--json']);
       return (JSON.parse(stdout) as { readonly url?: string }).url ?? null;
     });
     return new URL(url);
