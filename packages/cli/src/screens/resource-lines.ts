@@ -1,7 +1,7 @@
 /** Formats the Resources section of the status screen as a tree of groups and their members, in configuration order. */
 
 import type { FailureDetection, OperationInProgress, ResourceState, ResourceStatus, StatusView } from '@nyx/contract';
-import { formatDuration, listedInFull, marked, printableMessage } from '@nyx/foundation';
+import { formatDuration, indexBy, listedInFull, marked, printableMessage } from '@nyx/foundation';
 import type { Styles } from '../terminal/terminal.ts';
 import { replicaLines } from './database-lines.ts';
 import { isActiveTwice, placeWords } from './places.ts';
@@ -160,12 +160,11 @@ function groupLines(
   ];
 }
 
+const membersOf = indexBy(({ group }: ResourceStatus) => group);
+
 function widthsOf(resources: readonly ResourceStatus[], columns: number): Widths {
-  const groups = new Set(resources.map((resource) => resource.group));
-  const isShownByGroup = (resource: ResourceStatus) =>
-    resource.group !== null &&
-    groups.has(resource.group) &&
-    commonPlace(resources.filter((one) => one.group === resource.group)) !== null;
+  const isShownByGroup = ({ group }: ResourceStatus) =>
+    group !== null && commonPlace(membersOf(resources, group)) !== null;
   return {
     id: columnWidth(
       resources.map((resource) => resource.id),
@@ -205,12 +204,6 @@ export function resourcesLines(status: StatusView, { columns, styles, showsDetai
       ];
     if (shown.has(group)) return [];
     shown.add(group);
-    return groupLines(
-      group,
-      resources.filter((one) => one.group === group),
-      widths,
-      columns,
-      styles,
-    );
+    return groupLines(group, membersOf(resources, group), widths, columns, styles);
   });
 }

@@ -95,8 +95,8 @@ export function healthProblemLines(problem: HealthProblem, now: string, options:
 function placeWords({ state, nodes, resources }: ServiceStatus, status: StatusView): string {
   const place = nodes.length > 2 ? counted(nodes.length, 'node') : nodes.join(', ');
   // A service is also unknown if only a resource that it needs is. Its own location is then certain.
-  const isStarted = status.resources.every((each) => each.state === 'started' || !resources.includes(each.id));
-  const isLastSeen = state === 'maintenance' || (state === 'unknown' && !isStarted);
+  const isStarted = () => status.resources.every((each) => each.state === 'started' || !resources.includes(each.id));
+  const isLastSeen = state === 'maintenance' || (state === 'unknown' && !isStarted());
   return place !== '' && isLastSeen ? `last seen on ${place}` : place;
 }
 
