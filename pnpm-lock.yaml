@@ -23,6 +23,9 @@ importers:
       knip:
         specifier: 6.63.0
         version: 6.63.0
+      rolldown:
+        specifier: 1.6.0
+        version: 1.6.0
       typescript:
         specifier: 7.1.2
         version: 7.1.2

@@ -60,8 +60,10 @@ export const COMMANDS: readonly TableSection[] = [
       ...entriesOf(() => import('./commands/what-if.ts'), {
         whatIfCommand: query('what-if', 'Predict the effect of a failure or change'),
       }),
-      ...entriesOf(() => import('./commands/config.ts'), {
+      ...entriesOf(() => import('./commands/config-show.ts'), {
         configShow: query('config show', 'Print the current configuration'),
+      }),
+      ...entriesOf(() => import('./commands/config.ts'), {
         configCheck: query('config check', 'Validate a configuration file'),
         configSchema: query('config schema', 'Print the JSON Schema of the configuration file'),
       }),
@@ -144,7 +146,11 @@ export const COMMANDS: readonly TableSection[] = [
     entries: [
       ...entriesOf(() => import('./commands/listings.ts'), {
         resourceList: query('resource list', 'List resources and where they run'),
+      }),
+      ...entriesOf(() => import('./commands/resource-show.ts'), {
         resourceShow: query('resource show', "Show a resource's settings, constraints and state"),
+      }),
+      ...entriesOf(() => import('./commands/listings.ts'), {
         nodeList: query('node list', 'List nodes and their state'),
         fenceList: query('fence-device list', 'List fence devices and their state'),
         alertList: query('alert list', 'List alert recipients and their events'),

@@ -16,6 +16,7 @@ import { refuseCredentials } from './arguments/credential-argument.ts';
 import { UsageError } from './arguments/usage-error.ts';
 import type { Command, CommandContext, GivenOptions } from './command.ts';
 import { groupEntries } from './command-table.ts';
+import { connectionOf } from './connection/connection.ts';
 import { EXIT, type ExitCode, exitCodeOf } from './exit-code.ts';
 import { withInterrupts } from './terminal/interrupts.ts';
 import { reportCheck } from './terminal/monitoring-plugin.ts';
@@ -42,12 +43,11 @@ function checkArgumentCount(words: string, command: Command, given: readonly str
     throw new UsageError(`Unexpected argument ${JSON.stringify(given[maximum])} for ${words}.`, usage);
 }
 
-async function buildContext(
+function buildContext(
   { terminal, result, emit }: ResultPrinter,
   options: GivenOptions,
   signal: AbortSignal,
-): Promise<CommandContext> {
-  const { connectionOf } = await import('./connection/connection.ts');
+): CommandContext {
   const connection = connectionOf(options, terminal);
   return {
     terminal,
@@ -79,7 +79,7 @@ async function runCommand(argv: readonly string[], output: ResultPrinter, signal
   if (options.has('help')) return showHelp(output, argv);
   checkArgumentCount(found.entry.words, command, positionals);
   refuseCredentials(command, positionals, options);
-  return command.run(await buildContext(output, options, signal), positionals, options);
+  return command.run(buildContext(output, options, signal), positionals, options);
 }
 
 /** Returns a pointer to the most relevant help for this command line. */
@@ -112,7 +112,10 @@ export async function nyxctl(argv: readonly string[], terminal: Terminal, signal
 
 export async function main(): Promise<void> {
   keepCommandMarks();
+  // If the event loop runs empty before the command has ended, the command has not succeeded.
+  process.exitCode = EXIT.failed;
   process.exitCode = await withInterrupts((signal) => nyxctl(process.argv.slice(2), processTerminal(), signal));
 }
 
-if (import.meta.main) await main();
+// The bundle is a CommonJS module, which cannot await at its top level.
+if (import.meta.main) void main();

@@ -53,6 +53,7 @@ export {
   SITE_CERTIFICATE_SECRET,
 } from './secrets.ts';
 export { type Simulation, SimulationRequest, SimulationSchema } from './simulation.ts';
+export { isSoftdog } from './softdog.ts';
 export * from './standby.ts';
 export * from './status-view.ts';
 export { describeRole, hasRole, Revision, ROLES, User, UserCredentials, UserName, UserRole } from './users.ts';

@@ -66,9 +66,6 @@ export const WitnessStatus = Closed(
 );
 export type WitnessStatus = Static<typeof WitnessStatus>;
 
-/** Whether a watchdog driver, given by its module name or its identity, is the kernel's software watchdog. */
-export const isSoftdog = (driver: string | null): boolean => driver === 'softdog' || driver === 'Software Watchdog';
-
 export const LinkStatus = Named('LinkStatus', {
   peer: Type.String(),
   link: Type.Integer({ minimum: 0 }),

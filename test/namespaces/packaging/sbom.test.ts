@@ -39,8 +39,8 @@ describe.skipIf(reason !== null)('the bill of materials', () => {
   });
 
   it('lists every npm package of the programs, the native modules and the console, and no build tool', () => {
-    // esbuild writes the path of each source file into the bundle as a comment.
-    const bundled = textsOf('usr/lib/nyx/lib/*.js')
+    // The bundlers write the path of each source file into the bundle as a comment.
+    const bundled = textsOf('usr/lib/nyx/lib/*.{js,cjs}')
       .flatMap((text) => [...text.matchAll(/^\/\/ \S*\.pnpm\/(@?[^@]+@[^_/]+)/gm)])
       .map(([, id = '']) => id.replace('+', '/'));
     const native = textsOf('usr/lib/nyx/node_modules/{*,@*/*}/package.json')
@@ -55,6 +55,6 @@ describe.skipIf(reason !== null)('the bill of materials', () => {
       expect(expected).not.toEqual([]);
       expect(expected.filter((id) => !listed.includes(id))).toEqual([]);
     }
-    expect(listed.filter((id) => /^(esbuild|typescript|vitest)@/.test(id))).toEqual([]);
+    expect(listed.filter((id) => /^(esbuild|rolldown|typescript|vitest)@/.test(id))).toEqual([]);
   });
 });

@@ -1,7 +1,7 @@
 /** `config history`, `config diff` and `config rollback`: list, compare and roll back to previous configurations. */
 
 import { marked, printable } from '@nyx/foundation';
-import { UsageError } from '../arguments/usage-error.ts';
+import { versionIn } from '../arguments/version-argument.ts';
 import { DRAFT_OPTIONS, submitDraft } from '../changes/draft.ts';
 import type { Command } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
@@ -9,12 +9,6 @@ import { differenceLines } from '../screens/document-difference.ts';
 import { formatTable } from '../screens/table.ts';
 import { momentNear } from '../screens/text.ts';
 import { plainStyles } from '../terminal/terminal.ts';
-
-/** Parses a configuration version number. Throws a {@link UsageError} for invalid input. */
-export function versionIn(text: string): number {
-  if (/^[1-9]\d{0,8}$/.test(text)) return Number(text);
-  throw new UsageError(`Invalid version number: ${text}.`, marked`List the versions: [[nyxctl config history]]`);
-}
 
 export const configHistory: Command = {
   argumentsUsage: '',

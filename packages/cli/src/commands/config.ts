@@ -1,7 +1,7 @@
-import { checkDocument, documentText, splitVersionComment, withVersion } from '@nyx/config';
+/** `config check` and `config schema`. */
+import { checkDocument, documentText } from '@nyx/config';
 import type { ConfigurationCheck } from '@nyx/contract';
-import { isNyxError, marked, NyxError } from '@nyx/foundation';
-import { updateFile } from '@nyx/foundation/files';
+import { isNyxError, marked } from '@nyx/foundation';
 import { readDocumentBytes, readDocumentFile } from '../arguments/document-file.ts';
 import { originOf } from '../arguments/input-file.ts';
 import { withResolvedLinks } from '../changes/resolved-links.ts';
@@ -10,42 +10,6 @@ import { CONFIGURATION_FILE, MANAGER_SILENT } from '../connection/configuration-
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { hasClusterState } from '../host/node-files.ts';
 import { counted } from '../screens/text.ts';
-import { versionIn } from './config-history.ts';
-
-export const configShow: Command = {
-  argumentsUsage: '',
-  options: {
-    version: { value: 'VERSION', help: 'Print the configuration as of this version' },
-    output: { value: 'FILE', help: 'Write the configuration to this file instead' },
-  },
-  details: [
-    'The output is a configuration file that you can edit and apply. Its first line records the version, so that applying the file ' +
-      'cannot overwrite changes made by others in the meantime. With --version, that line is omitted.',
-    "Use --output to replace a node's own file. It keeps the file's mode and owner, and changes nothing if the command fails, " +
-      'whereas a redirection by the shell would leave the file empty.',
-  ],
-  examples: ['nyxctl config show --output nyx.yaml', 'nyxctl config show --version 4'],
-  async run(context, _given, options) {
-    const version = options.value('version');
-    const configuration =
-      version === null ? await context.api().configuration() : await context.api().configurationAt(versionIn(version));
-    // Print an old configuration without its version comment. With the comment, `config apply` would reject the file as
-    // outdated, but the user wants to roll back to it.
-    const text = version === null ? withVersion(configuration) : splitVersionComment(configuration.document).document;
-    context.result(configuration);
-    const path = options.value('output');
-    if (path === null) context.terminal.printVerbatim(text.replace(/\n$/, ''));
-    else await writeConfiguration(context, path, text);
-    return EXIT.done;
-  },
-};
-
-async function writeConfiguration({ terminal }: CommandContext, path: string, text: string): Promise<void> {
-  await updateFile(path, text).catch((cause: Error) => {
-    throw new NyxError('NYX_CLI_FILE_NOT_WRITTEN', `Cannot write ${path}: ${cause.message}.`, { cause });
-  });
-  terminal.print(`Wrote the configuration to ${path}.`);
-}
 
 interface Checked {
   readonly check: ConfigurationCheck;

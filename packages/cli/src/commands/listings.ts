@@ -1,14 +1,10 @@
-/** `resource list`, `resource show`, `node list`, `fence-device list`, `alert list`, `defaults show` and `options show`. Secrets are masked, also for administrators. */
+/** `resource list`, `node list`, `fence-device list`, `alert list`, `defaults show` and `options show`. Secrets are masked, also for administrators. */
 
-import { alertSummaries, flowText, isTree, sectionSettings } from '@nyx/config/editing';
 import type { ResourceStatus, StatusView } from '@nyx/contract';
-import { isNyxError, marked, NyxError, printable, printableMessage } from '@nyx/foundation';
+import { marked, NyxError, printable, printableMessage } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
-import { arrivalLines, whyLines } from '../screens/reason-lines.ts';
 import { formatTable } from '../screens/table.ts';
-import { hangingText, momentNear } from '../screens/text.ts';
-import { agentLogLines } from './logs.ts';
 
 /** The cell of each column, by heading. */
 type Columns<Item> = Readonly<Record<string, (item: Item) => string | null>>;
@@ -21,7 +17,7 @@ export async function configuredStatus(context: CommandContext): Promise<StatusV
   throw new NyxError('NYX_CLUSTER_NOT_READY', message);
 }
 
-function printTable<Item>({ terminal }: CommandContext, columns: Columns<Item>, items: readonly Item[]): void {
+export function printTable<Item>({ terminal }: CommandContext, columns: Columns<Item>, items: readonly Item[]): void {
   const rows = items.map((item) => Object.values(columns).map((cell) => printable(cell(item) || '-')));
   for (const line of formatTable(Object.keys(columns), rows, terminal)) terminal.print(line);
 }
@@ -62,7 +58,7 @@ function nodesOf({ instances, activeOn, node }: ResourceStatus): string | null {
   return names.join(',') || node;
 }
 
-const RESOURCE_COLUMNS: Columns<ResourceStatus> = {
+export const RESOURCE_COLUMNS: Columns<ResourceStatus> = {
   RESOURCE: ({ id }) => id,
   GROUP: ({ group }) => group,
   AGENT: ({ agent }) => agent,
@@ -88,10 +84,13 @@ export const fenceList = statusListing('devices', ({ fencing }) => fencing.devic
   STATE: ({ state }) => state,
 });
 
+/** The parser of the configuration takes longer to load than the other listings take in all. */
+const editing = () => import('@nyx/config/editing');
+
 export const alertList = listing(
   'alerts',
   marked`Webhook addresses are not shown, because they grant access. To send a test message: [[nyxctl alert test ALERT]]`,
-  async ({ api }) => alertSummaries((await api().configuration()).document),
+  async ({ api }) => (await editing()).alertSummaries((await api().configuration()).document),
   {
     ALERT: ({ id }) => id,
     KIND: ({ kind }) => kind,
@@ -104,7 +103,7 @@ const sectionListing = (section: 'defaults' | 'options'): Command =>
   listing(
     'settings',
     `Lists every key of ${section} set, with its configured or built-in value. A key without a value depends on other settings.`,
-    async ({ api }) => sectionSettings((await api().configuration()).document, section),
+    async ({ api }) => (await editing()).sectionSettings((await api().configuration()).document, section),
     {
       KEY: ({ key }) => key,
       VALUE: ({ value }) => value,
@@ -114,62 +113,3 @@ const sectionListing = (section: 'defaults' | 'options'): Command =>
 
 export const defaultsShow = sectionListing('defaults');
 export const optionsShow = sectionListing('options');
-
-const settingLines = (settings: unknown, indent: string): readonly string[] =>
-  Object.entries(isTree(settings) ? settings : {}).flatMap(([key, value]) =>
-    isTree(value)
-      ? [`${indent}${printable(key)}:`, ...settingLines(value, `${indent}  `)]
-      : [indent + printable(`${key}: ${flowText(value)}`)],
-  );
-
-/** Returns `null` if the caller's role may not read agent logs. */
-const agentOutput = (context: CommandContext, id: string) =>
-  context
-    .api()
-    .resourceLog(id, { lines: 10 })
-    .catch((error) => {
-      if (isNyxError(error) && error.code === 'NYX_API_FORBIDDEN') return null;
-      throw error;
-    });
-
-export const resourceShow: Command = {
-  argumentsUsage: 'RESOURCE',
-  options: {},
-  details: [
-    'RESOURCE may be a group or a clone. Settings are shown as they are written, without defaults. Passwords are masked.',
-    'Also shows why the resource runs where it does, its last move and recent operations. Agent output needs the role operator.',
-  ],
-  examples: ['nyxctl resource show web'],
-  async run(context, [id = '']) {
-    const { terminal, program } = context;
-    const details = await context.api().resourceDetails(id);
-    const output = await agentOutput(context, id);
-    context.result({ ...details, output });
-    const { resources, placement, arrivals, failures, settings, constraints, operations } = details;
-    printTable(context, RESOURCE_COLUMNS, resources);
-    const paper = { styles: terminal.styles, columns: terminal.columns - 2 };
-    const timed = (at: string, text: string) =>
-      hangingText(`${momentNear(at, new Date().toISOString())}  `, printable(text), paper.columns);
-    const sections = {
-      Placement: [
-        ...(placement ? whyLines(placement, paper, { program, files: '', scores: false, actions: false }) : []),
-        ...arrivalLines(arrivals, paper),
-      ],
-      Failures: failures.flatMap((each) =>
-        timed(each.at, `${each.operation} of ${each.resource} on ${each.node}: ${each.reason}`),
-      ),
-      Settings: settingLines(settings, ''),
-      Constraints: constraints.map((text) => printable(text)),
-      'Recent operations': operations.toReversed().flatMap(({ at, message }) => timed(at, message)),
-      'Agent output': [
-        ...agentLogLines(output?.lines ?? [], terminal),
-        ...(output?.missingNodes ?? []).map((node) => `${printable(node)} did not answer.`),
-      ],
-    };
-    for (const [heading, lines] of Object.entries(sections))
-      if (lines.length > 0)
-        for (const line of ['', terminal.styles.bold(heading), ...lines.map((each) => `  ${each}`)])
-          terminal.print(line);
-    return EXIT.done;
-  },
-};

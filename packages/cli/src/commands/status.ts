@@ -8,7 +8,6 @@ import type { StatusView } from '@nyx/contract';
 import { isNyxError } from '@nyx/foundation';
 import { UsageError } from '../arguments/usage-error.ts';
 import type { Command, CommandContext } from '../command.ts';
-import { statusOfRing } from '../connection/ring-fallback.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { onScreen, paint, rowsOf } from '../screens/repaint.ts';
 import { shortStatusScreen, statusScreen } from '../screens/status-screen.ts';
@@ -26,6 +25,7 @@ export async function readStatus(context: CommandContext, isPrompt = false): Pro
     if (context.isRemote || !isNyxError(error)) throw error;
     const isDown = ['NYX_API_UNREACHABLE', 'NYX_API_TIMED_OUT'].includes(error.code);
     if (!isDown || error.data.errno === 'EACCES') throw error;
+    const { statusOfRing } = await import('../connection/ring-fallback.ts');
     try {
       return statusOfRing(await context.ringStatus(), error, new Date().toISOString());
     } catch {

@@ -1,6 +1,5 @@
 /** Terminal input and output. Results go to stdout and messages to stderr. Colors are used only on a terminal. */
 
-import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
 import { isatty } from 'node:tty';
 import { notUtf8, withoutCommandMarks } from '@nyx/foundation';
@@ -58,6 +57,9 @@ export const plainStyles: Styles = stylesFor(false);
 const foldedFor = ({ columns }: NodeJS.WriteStream, text: string): string =>
   withoutCommandMarks(columns ? foldMessage(text, columns) : text);
 
+/** Loaded on demand, because most commands ask nothing. */
+const readline = () => process.getBuiltinModule('node:readline/promises');
+
 function printQuestion(question: string): void {
   process.stderr.write(`${foldedFor(process.stderr, question).trimEnd()} `);
 }
@@ -66,7 +68,7 @@ const confirm = async (question: string): Promise<boolean> => /^y(es)?$/i.test((
 
 async function ask(question: string): Promise<string | null> {
   // With `terminal: false`, readline does not intercept Ctrl-C, which ends the process as usual.
-  const lines = createInterface({ input: process.stdin, output: process.stderr, terminal: false });
+  const lines = readline().createInterface({ input: process.stdin, output: process.stderr, terminal: false });
   try {
     printQuestion(question);
     for await (const line of lines) return line.trim();
@@ -81,7 +83,7 @@ async function askSecret(question: string): Promise<string> {
   const { stdin, stderr } = process;
   // Discard readline's output, which would otherwise echo the secret.
   const nowhere = new Writable({ write: (_part, _encoding, done) => done() });
-  const lines = createInterface({ input: stdin, output: nowhere, terminal: true });
+  const lines = readline().createInterface({ input: stdin, output: nowhere, terminal: true });
   lines.once('SIGINT', () => {
     lines.close();
     stderr.write('\n');
