@@ -255,7 +255,8 @@ describe.each([
     );
   });
 
-  it('ends the recovery if the two are partitioned', () => {
+  // At feature level 1 the two never become primary together, so the recovered node continues.
+  it.skipIf(OTHER_BUILD)('ends the recovery if the two are partitioned', () => {
     const { cluster } = afterReturn();
     cluster.cut('node-2');
     cluster.runFor(30_000);
