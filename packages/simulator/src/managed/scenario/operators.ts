@@ -4,6 +4,7 @@ import type { ClusterCommand } from '@nyx/crm/core';
 import type { SeededRandom } from '../../world/seeded-random.ts';
 import { DATA, type DocumentTerms, documentOf, nameOfNode, SERVICE } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
+import type { ManagedHost } from '../world/managed-host.ts';
 import { drawSetting, fencesOnFailure, RARE_SETTINGS, type RareSetting } from '../world/rare-settings.ts';
 import { type Shape, withNewConstraints } from '../world/shapes.ts';
 import { drawVotes } from './changing-votes.ts';
@@ -179,11 +180,15 @@ export class Operators {
     }
     // An unmanaged replica that is down does not resynchronize.
     if (terms?.volume && verdict.problems.flatMap(tasksOf).some(({ task }) => task === 'manage'))
-      cluster.ask(host, this.#configure({ ...terms, unmanaged: [], stickiness: this.#latest.stickiness + 1 }));
+      this.manageAll(host, terms);
     if (terms?.settings?.some(({ isTemporary }) => isTemporary)) {
       const settings = terms.settings.filter(({ isTemporary }) => !isTemporary);
       cluster.ask(host, this.#configure({ ...terms, settings, stickiness: this.#latest.stickiness + 1 }));
     }
+  }
+
+  manageAll(host: ManagedHost, terms: DocumentTerms): void {
+    this.#cluster.ask(host, this.#configure({ ...terms, unmanaged: [], stickiness: this.#latest.stickiness + 1 }));
   }
 
   #changed(random: SeededRandom): DocumentTerms {

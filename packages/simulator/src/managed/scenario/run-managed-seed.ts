@@ -287,7 +287,7 @@ function runPhases(cluster: ManagedCluster, parts: RunParts, nemesis: ManagedNem
   const hasLastingFailures = scenario.terms.failureTimeout === 'default';
   // The retries must bring the service back before an operator clears the failures.
   if (hasLastingFailures) cluster.say(availability.observe(REST_MS, UNATTENDED_MS));
-  const cleaner = scenario.terms.onFail || hasLastingFailures ? new FailureCleaner(cluster) : undefined;
+  const cleaner = scenario.terms.onFail || hasLastingFailures ? new FailureCleaner(cluster, operators) : undefined;
   const missing = (): string | null =>
     cleaner?.cleanUp() ?? describeIncompleteRecovery(cluster, (document) => operators.termsOf(document));
   const endMs = queue.nowMs + RECOVERY_MS + agentAllowanceMs(scenario);
