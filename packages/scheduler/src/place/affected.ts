@@ -38,6 +38,9 @@ export const alone = (placeable: Placeable): Affected => ({
   isBridge: false,
 });
 
+const dependentsOf = ({ links }: Context, placeable: Placeable, counts: (link: Link) => boolean): Placeable[] =>
+  links.toDependents(placeable).flatMap((link) => (counts(link) ? link.dependent : []));
+
 /** A link to a member of a group has no more influence than that member. */
 const mayMove = ({ hasInfluence, member, primary }: Link): boolean => hasInfluence && member < primary.critical;
 
@@ -51,6 +54,10 @@ function awaitsScore(context: Context, link: Link, node: PlacementNode): boolean
   const bans = promotableOn(context, dependent.promotes, node)[0]?.rating.bans ?? [];
   return bans.length > 0 && bans.every((ban) => ban.kind === 'no-promotion-score' || ban.kind === 'negative-total');
 }
+
+/** True if the current transition has stopped the placeable on a node that `to` has now. */
+const hasYielded = ({ units }: Placeable, to: Placeable): boolean =>
+  units.some((own) => own.members[0]?.isJustStopped && to.units.some((each) => each.currentNode === own.currentNode));
 
 /** True if the placeable is a promoted role, and no node has a higher promotion score than its primary. */
 function hasBestPrimary(context: Context, { promotes, units }: Placeable): boolean {
@@ -68,24 +75,19 @@ function hasBestPrimary(context: Context, { promotes, units }: Placeable): boole
  * because promoting a lagging replica for a backup or a read-only address can lose writes.
  */
 function followersOfReplicas(
-  { links, ranks }: Context,
+  context: Context,
   decided: Placeable,
   unit: Unit,
   affected: readonly Affected[],
 ): ReadonlySet<Placeable> {
-  const service = ranks.get(decided)?.service ?? new Set([decided]);
-  const dependentsOf = (placeable: Placeable, counts: (link: Link) => boolean): readonly Placeable[] =>
-    links
-      .toDependents(placeable)
-      .filter(counts)
-      .map(({ dependent }) => dependent);
+  const service = context.ranks.get(decided)?.service ?? new Set([decided]);
   // A running instance takes its role along. One that needs a node becomes a replica, and may go where it is needed.
   const chosen = [...service, ...affected.map(({ placeable }) => placeable)].filter(
     ({ promotes }) => promotes && (unit.currentNode || promotes.clone !== decided),
   );
   return closure(
-    chosen.flatMap((role) => dependentsOf(role, (link) => link.isUnpromoted && !service.has(link.dependent))),
-    (placeable) => dependentsOf(placeable, (link) => isNeed(link) && !service.has(link.dependent)),
+    chosen.flatMap((role) => dependentsOf(context, role, (link) => link.isUnpromoted && !service.has(link.dependent))),
+    (placeable) => dependentsOf(context, placeable, (link) => isNeed(link) && !service.has(link.dependent)),
   );
 }
 
@@ -119,9 +121,7 @@ function affectedWithout(
     !disregarded.get(unit)?.has(placeable) &&
     (scope === 'all' || service?.has(placeable) === true);
   const followers = (placeables: Iterable<Placeable>, counts: (link: Link) => boolean): readonly Placeable[] =>
-    [...placeables]
-      .flatMap((placeable) => links.toDependents(placeable).filter(counts))
-      .map(({ dependent }) => dependent);
+    [...placeables].flatMap((placeable) => dependentsOf(context, placeable, counts));
   const withNeeds = (placeables: readonly Placeable[], counts: (link: Link) => boolean): ReadonlySet<Placeable> =>
     closure([decided, ...placeables.filter(isOpen)], (placeable) =>
       [
@@ -139,8 +139,8 @@ function affectedWithout(
   const priorityOf = (placeable: Placeable): number => ranks.get(placeable)?.servicePriority ?? 0;
   // A resource that is down displaces those that avoid it, as in any failover. One that has yielded must not turn that back.
   const running = [...near].filter(({ units }) => units.some(({ currentNode }) => currentNode));
-  const stays = ({ units }: Placeable) => units.some((each) => each.currentNode && !each.members[0]?.isJustStopped);
-  const outranking = avoiding(running).filter((each) => stays(each) && priorityOf(each) > priorityOf(decided));
+  const avoiders = running.flatMap((each) => avoiding([each]).filter((other) => !hasYielded(other, each)));
+  const outranking = avoiders.filter((each) => !near.has(each) && priorityOf(each) > priorityOf(decided));
   const heard = outranking.length === 0 ? near : withNeeds([...near, ...outranking], hasInfluence);
   // Without influence, a resource outside the service matters only to one that needs a new node.
   const canStay = unit.currentNode !== null;

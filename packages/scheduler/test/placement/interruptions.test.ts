@@ -166,6 +166,11 @@ check('a separated resource of higher priority', [
     'tool | batch',
   ],
   [
+    'is still not displaced through a third one while it restarts',
+    { ...CHAIN, now: 'batch | tool', more: { justStopped: [{ resource: 'shop', node: 'n1' }] } },
+    'batch shop | tool',
+  ],
+  [
     'unlike one of the same priority in that chain',
     { ...CHAIN, resources: ['batch', 'tool', 'shop'] },
     'tool | batch shop',
