@@ -16,6 +16,7 @@ export class WatchdogsAreFedWithAQuorum implements Checker {
   readonly #truth: WorldTruth;
   /** When each process could last have exchanged a request and a reply with each peer. */
   readonly #openMs = new Map<SimulatedProcess, Map<NodeId, number>>();
+  #running: readonly SimulatedProcess[] = [];
 
   constructor(truth: WorldTruth) {
     this.#truth = truth;
@@ -32,16 +33,21 @@ export class WatchdogsAreFedWithAQuorum implements Checker {
 
   onTick(running: readonly SimulatedProcess[]): void {
     if (this.#truth.scenario.watchdogTimeoutMs === null) return;
-    for (const process of running) {
-      const open = entryOf(this.#openMs, process, () => new Map());
-      for (const peer of running) {
-        const closedMs = this.#truth.isRoundTripClosedSinceMs(process, peer);
-        open.set(peer.node, Math.max(open.get(peer.node) ?? 0, closedMs ?? this.#truth.nowMs()));
-      }
+    this.#running = [...running];
+    for (const process of running) this.#noteOpenPaths(process);
+  }
+
+  #noteOpenPaths(process: SimulatedProcess): void {
+    const open = entryOf(this.#openMs, process, () => new Map());
+    for (const peer of this.#running) {
+      const closedMs = this.#truth.isRoundTripClosedSinceMs(process, peer);
+      open.set(peer.node, Math.max(open.get(peer.node) ?? 0, closedMs ?? this.#truth.nowMs()));
     }
   }
 
   onFed(process: SimulatedProcess): void {
+    // A partition may have healed since the last tick, and a peer may have answered already.
+    this.#noteOpenPaths(process);
     const { scenario, suspicionCapMs, nodes } = this.#truth;
     const sinceMs = this.#truth.nowMs() - suspicionCapMs - INEXACT_MS;
     const open = this.#openMs.get(process);
