@@ -235,7 +235,9 @@ export const NODE_SITUATIONS: readonly Situation[] = [
     name: 'gives a restored host the current cluster key',
     follows: ['A host comes back different'],
     async run({ active, idle }) {
-      await idle.must('tar -C / -cf /root/image.tar etc/nyx var/lib/nyx');
+      // tar fails if the manager writes its state meanwhile.
+      await idle.must('systemctl stop nyxd; tar -C / -cf /root/image.tar etc/nyx var/lib/nyx; systemctl start nyxd');
+      await untilBothJoined(active);
       await active.must('nyxctl key rotate');
       await idle.must(`systemctl stop nyxd; rm -r /etc/nyx /var/lib/nyx
         tar -C / -xf /root/image.tar; systemctl start nyxd`);
